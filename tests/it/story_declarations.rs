@@ -18,5 +18,5 @@ fn the_first_story_is_not_chosen_by_a_test() {
 #[test]
 #[should_panic = "must set the parameter `story`"]
 fn a_demonstration_sets_the_parameter_story() {
-    Script::check(&[story(), story().demonstration(&[], &[])]);
+    Script::check(&[story(), story().demonstration_only()]);
 }

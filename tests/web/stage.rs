@@ -194,6 +194,7 @@ async fn an_act_in_the_past_starts_a_branch_that_can_be_left_again() {
     settle().await;
     assert_eq!(page.run.borrow().branches().len(), 2);
     assert!(page.has(".notices .notice"), "the reader is told");
+    assert!(page.has(".branch__show[title^='from Main run,']"), "the new branch names its parent");
     page.button(".branch:first-child", "Main run").click();
     settle().await;
     press(&page.find("[role=slider].timeline__track"), "End").await;

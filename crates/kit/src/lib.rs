@@ -20,6 +20,6 @@ pub mod scene;
 pub mod session;
 
 #[doc(hidden)]
-pub use compat::positional::question;
+pub use compat::{positional::question, renamed::*};
 pub use engine;
 pub use parts::*;

@@ -3,7 +3,7 @@
 
 use crate::scene::{Glance, Shape};
 use crate::session::ViewRow;
-use crate::{arc, blank, disk_row, joined, memory_row};
+use crate::{blank, disk_row, joined, memory_row, timer_arc};
 use engine::i18n::{Lang, say};
 use engine::protocols::client::{Client, ClientNote};
 use engine::protocols::register::{Command, Key, Reply, Value};
@@ -110,7 +110,7 @@ pub fn client_glance<P: Protocol>(slot: &Slot<P>, client: Option<&Client>, retry
     let waiting = client.and_then(|client| client.waiting);
     Glance {
         badge: waiting.map_or_else(String::new, |waiting| command(waiting.command)),
-        arc: arc(slot, retry),
+        arc: timer_arc(slot, retry),
         ..blank(Shape::Square)
     }
 }

@@ -4,23 +4,23 @@ use crate::protocol::{Broadcast, Order, SEQUENCER};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{hears, is_awake};
+use kit::{can_deliver, is_awake};
 
 /// Whether what one member sends to all gets to another, directly or by relay.
 fn spreads(world: &World<Broadcast>, from: NodeId, to: NodeId) -> bool {
     let mut senders = vec![from];
     // With relay, a member that receives the post becomes a sender too. Each round adds at most one.
     for _ in world.ids().filter(|_| world.protocol().relays()) {
-        let is_new = |id: &NodeId| !senders.contains(id) && senders.iter().any(|it| hears(world, *it, *id));
+        let is_new = |id: &NodeId| !senders.contains(id) && senders.iter().any(|it| can_deliver(world, *it, *id));
         senders.extend(world.ids().find(is_new));
     }
-    senders.iter().any(|sender| hears(world, *sender, to))
+    senders.iter().any(|sender| can_deliver(world, *sender, to))
 }
 
 /// Whether an author's new posts get to a member.
 fn reaches(world: &World<Broadcast>, author: NodeId, to: NodeId) -> bool {
     match world.protocol().order {
-        Order::Total => hears(world, author, SEQUENCER) && spreads(world, SEQUENCER, to),
+        Order::Total => can_deliver(world, author, SEQUENCER) && spreads(world, SEQUENCER, to),
         _ => spreads(world, author, to),
     }
 }

@@ -19,7 +19,7 @@ use engine::i18n::{Text, say};
 use engine::sim::{NodeId, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{both, given, notes, remember_notes, running, settles};
+use kit::{bilingual, given, notes, running, settles, stateful_note_monitor};
 use litemap::LiteMap;
 
 type Step<'a> = &'a [Record<Broadcast>];
@@ -67,26 +67,28 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<Broadcast>> {
         let Broadcast { order, spread, .. } = Self::protocol(params);
-        let once =
-            remember_notes(|left: &mut ShowingsLeft, _, step: Step| shown_too_often(left, step, Repeats::Possible));
-        let goal =
-            remember_notes(|left: &mut ShowingsLeft, _, step: Step| shown_too_often(left, step, Repeats::Unexpected));
+        let once = stateful_note_monitor(|left: &mut ShowingsLeft, _, step: Step| {
+            shown_too_often(left, step, Repeats::Possible)
+        });
+        let goal = stateful_note_monitor(|left: &mut ShowingsLeft, _, step: Step| {
+            shown_too_often(left, step, Repeats::Unexpected)
+        });
         let mut all = vec![always("once", ONCE, once).with_goal(goal)];
         if order >= Order::Fifo {
-            let goal = remember_notes(|history: &mut CausalHistory, _, step: Step| {
+            let goal = stateful_note_monitor(|history: &mut CausalHistory, _, step: Step| {
                 history.record(step, Order::Fifo, Repeats::Unexpected)
             });
-            all.push(always("fifo", FIFO, remember_notes(out_of_fifo_order)).with_goal(goal));
+            all.push(always("fifo", FIFO, stateful_note_monitor(out_of_fifo_order)).with_goal(goal));
         }
         if order >= Order::Causal {
-            all.push(always("causal", CAUSAL, remember_notes(out_of_causal_order)));
+            all.push(always("causal", CAUSAL, stateful_note_monitor(out_of_causal_order)));
         }
         match order {
             Order::None => {}
-            Order::Total => {
-                all.push(always("total", TOTAL, remember_notes(out_of_total_order)).regardless(sometimes(chats_differ)))
-            }
-            _ => all.push(always("prompt", PROMPT, remember_notes(held_needlessly))),
+            Order::Total => all.push(
+                always("total", TOTAL, stateful_note_monitor(out_of_total_order)).regardless(sometimes(chats_differ)),
+            ),
+            _ => all.push(always("prompt", PROMPT, stateful_note_monitor(held_needlessly))),
         }
         if spread == Spread::Relay {
             let [name, statement] = AGREEMENT;
@@ -128,7 +130,7 @@ fn shown_too_often(all: &mut ShowingsLeft, step: Step, repeats: Repeats) -> Opti
             Note::Shown(entry) => match all.get_mut(&entry).filter(|left| left[id.index()] > 0) {
                 Some(left) => left[id.index()] -= 1,
                 None => {
-                    return Some(both(|lang| {
+                    return Some(bilingual(|lang| {
                         let words = label(entry, lang);
                         say!(
                             lang,
@@ -205,7 +207,7 @@ impl CausalHistory {
             }
         }
         let (id, entry, missing_from) = early?;
-        Some(both(|lang| {
+        Some(bilingual(|lang| {
             let words = label(entry, lang);
             say!(
                 lang,
@@ -235,7 +237,7 @@ fn held_needlessly(history: &mut CausalHistory, world: &World<Broadcast>, step: 
     let entry = entries.find(|entry| {
         history.predecessors.get(entry).and_then(|it| missing_author(shown, *entry, it, order)).is_none()
     })?;
-    Some(both(|lang| {
+    Some(bilingual(|lang| {
         let words = label(entry, lang);
         say!(
             lang,
@@ -247,7 +249,7 @@ fn held_needlessly(history: &mut CausalHistory, world: &World<Broadcast>, step: 
 
 /// After a loss of data: the member that shows a post in this step has a chat that conflicts with another's.
 fn chats_differ(world: &World<Broadcast>, step: Step) -> Option<Text> {
-    let id = kit::told(step, |id, note| matches!(note, Note::Shown(_)).then_some(id))?;
+    let id = kit::find_in_notes(step, |id, note| matches!(note, Note::Shown(_)).then_some(id))?;
     world.last_data_loss()?;
     world.ids().find_map(|other| {
         let place = 1 + chat(world, id).iter().zip(chat(world, other)).position(|(own, theirs)| own != theirs)?;
@@ -277,7 +279,7 @@ fn at_another_place((first_shown, shown_counts): &mut Places, step: Step) -> Opt
             None => first_shown.push(entry),
             Some(other) if *other == entry => {}
             Some(other) => {
-                return Some(both(|lang| {
+                return Some(bilingual(|lang| {
                     let (own, other) = (label(entry, lang), label(*other, lang));
                     say!(
                         lang,

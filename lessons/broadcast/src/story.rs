@@ -13,7 +13,7 @@ use engine::sim::{NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{each_asks, strung};
+use kit::{each_asks, join_with};
 
 type Script = kit::session::story::Script<Broadcast>;
 type Card = kit::session::story::Card<Broadcast>;
@@ -42,7 +42,7 @@ fn post(seen: &Seen<'_, Broadcast>, from: NodeId, to: NodeId) -> Option<Subject>
 
 fn shown_at_p3(world: &World<Broadcast>, lang: Lang) -> String {
     let entries = chat(world, P3).iter().take(3).map(|entry| label(*entry, lang));
-    match strung(entries, lang.pick(" then ", "，然后 ")) {
+    match join_with(entries, lang.pick(" then ", "，然后 ")) {
         words if words.is_empty() => say!(lang, "P3 shows nothing", "P3 什么也没有显示"),
         words => say!(lang, "P3 shows {words}", "P3 显示 {words}"),
     }

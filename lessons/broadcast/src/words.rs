@@ -40,7 +40,7 @@ pub fn label(entry: Entry, lang: Lang) -> String {
 pub fn vector(counts: &Vector, len_min: usize) -> String {
     let used = counts.iter().rposition(|count| *count > 0).map_or(0, |last| last + 1);
     let counts = counts[..used.max(len_min)].iter().map(u32::to_string);
-    format!("[{}]", kit::strung(counts, ","))
+    format!("[{}]", kit::join_with(counts, ","))
 }
 
 /// The label of a post in flight: its vector or its position in the total order, if it has one.

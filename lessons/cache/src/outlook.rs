@@ -6,7 +6,7 @@ use crate::words::number;
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId, World};
 use kit::session::Outlook;
-use kit::{is_awake, phrases, talks};
+use kit::{can_talk, is_awake, phrases};
 
 enum Situation {
     NoCache,
@@ -20,7 +20,7 @@ enum Situation {
 }
 
 fn situation(world: &World<LookAside>) -> Situation {
-    let reaches = |id, server| !is_awake(world, server) || talks(world, id, server);
+    let reaches = |id, server| !is_awake(world, server) || can_talk(world, id, server);
     let mut apps = world.protocol().app_ids().filter(|id| is_awake(world, *id));
     let never_expires = world.protocol().lifetime == Micros::ZERO;
     let is_permanent = !is_delete_due(world) && never_expires;
@@ -47,7 +47,7 @@ pub fn outlook(world: &World<LookAside>, lang: Lang) -> Outlook {
             "数据库没有运行。读取仍能从缓存得到 {cached}，写入只能等待。"),
         Situation::NoDatabase(None) => say("The database is not running and the cache is empty, so reads and writes wait.",
             "数据库没有运行，缓存又是空的，读写都只能等待。"),
-        Situation::CutOff(id) if talks(world, id, CACHE) => say("A{} cannot reach the database, so only its hits are answered.",
+        Situation::CutOff(id) if can_talk(world, id, CACHE) => say("A{} cannot reach the database, so only its hits are answered.",
             "A{} 联系不上数据库，只有命中缓存的读取能完成。", number(id)),
         Situation::CutOff(id) => say("A{} cannot reach the cache, so it can finish neither a read nor a write.",
             "A{} 联系不上缓存，读和写都无法完成。", number(id)),

@@ -14,7 +14,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Record, What, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{PropertyRow, given, notes, property, remember, settles};
+use kit::{PropertyRow, given, notes, property, settles, stateful_monitor};
 use litemap::LiteMap;
 
 type Step<'a> = &'a [Record<LookAside>];
@@ -57,8 +57,8 @@ impl Claims for This {
     fn properties(params: &Params) -> Vec<Watch<LookAside>> {
         let is_done = Text::new("No request is open.", "没有未完成的请求。");
         let mut all = vec![
-            property(FRESH, remember(missed_a_write)).with_goal(remember(read_a_lower_price)),
-            property(ONE_LEASE, remember(second_lease)),
+            property(FRESH, stateful_monitor(missed_a_write)).with_goal(stateful_monitor(read_a_lower_price)),
+            property(ONE_LEASE, stateful_monitor(second_lease)),
             property(ANSWERED, settles(is_done, |world| open(world).next().is_none())),
         ];
         // Without the database's deletes, a writer that crashes leaves a stale price for good.

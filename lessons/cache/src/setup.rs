@@ -58,6 +58,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "fresh" {
         line "first" => { role: Wrong, if_included: Variant::DeleteFirst }

@@ -9,7 +9,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
 use kit::scene::{Fact, NodeKind, Pictogram, Piece, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
-use kit::{arc, disk_row, layouts, memory_row};
+use kit::{disk_row, layouts, memory_row, timer_arc};
 
 impl Picture for CacheLesson {
     type Memo = ();
@@ -80,7 +80,7 @@ fn cache_facts(world: &World<LookAside>, slot: &Slot<LookAside>, lang: Lang, fac
     };
     facts
         .tint(cache.price.map_or(Tint::NEUTRAL, colour))
-        .timer(arc(slot, &Timer::Lease).or(arc(slot, &Timer::Lifetime)))
+        .timer(timer_arc(slot, &Timer::Lease).or(timer_arc(slot, &Timer::Lifetime)))
         .show_as(lang.pick("price", "价格"), unlabelled("price", price))
         .show_as(lang.pick("valid lease", "有效租约"), unlabelled("lease", lease))
         .inspect(|| [disk_row(lang.pick("last lease", "上一个租约"), slot.disk.counter.to_string())]);

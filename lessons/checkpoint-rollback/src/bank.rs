@@ -148,7 +148,7 @@ pub fn newest_snapshot(world: &Sim) -> u32 {
 
 /// If this step confirms a transfer: whether both its pages are on disk.
 pub fn is_confirmed_on_disk(world: &Sim, records: &Step) -> Option<bool> {
-    kit::told(records, |_, note| {
+    kit::find_in_notes(records, |_, note| {
         let Note::Confirmed(_, _, txn, order) = note else {
             return None;
         };

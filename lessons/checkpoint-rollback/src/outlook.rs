@@ -7,7 +7,7 @@ use crate::protocol::{Disk, FAILING_WRITES, Mode, Variant};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Writes};
 use kit::session::{Outlook, Picture};
-use kit::{hears, is_awake, is_down, talks};
+use kit::{can_deliver, can_talk, is_awake, is_down};
 
 /// A sentence about what is wrong with a server or its disk.
 fn trouble(world: &Sim, id: NodeId, lang: Lang) -> Option<String> {
@@ -27,7 +27,7 @@ fn trouble(world: &Sim, id: NodeId, lang: Lang) -> Option<String> {
 
 /// A sentence on whom the database can serve.
 fn database_service(world: &Sim, lang: Lang) -> String {
-    let reachable = (C1.0..=C2.0).filter(|id| talks(world, DATABASE, NodeId(*id))).count();
+    let reachable = (C1.0..=C2.0).filter(|id| can_talk(world, DATABASE, NodeId(*id))).count();
     if !is_awake(world, DATABASE) {
         say!(lang, "No request can be answered.", "请求都得不到答复。")
     } else if is_recovering(world) {
@@ -50,10 +50,10 @@ pub fn outlook(world: &Sim, lang: Lang) -> Outlook {
     let (mut open, mut all) = (0, 0);
     for from in bank.process_ids() {
         for to in bank.process_ids().filter(|to| bank.has_channel(from, *to)) {
-            (open, all) = (open + u32::from(hears(world, from, to)), all + 1);
+            (open, all) = (open + u32::from(can_deliver(world, from, to)), all + 1);
         }
     }
-    let (reachable, count) = (bank.process_ids().filter(|id| talks(world, keeper, *id)).count(), bank.processes);
+    let (reachable, count) = (bank.process_ids().filter(|id| can_talk(world, keeper, *id)).count(), bank.processes);
     let (sum, initial_total) = (latest_money(world), total(world));
     // Double-counted money is reported only after a single crash. With more faults, whom K reaches matters more.
     let is_only_crash = is_down(world, node) && reachable + 1 == usize::from(count);
@@ -68,8 +68,8 @@ pub fn outlook(world: &Sim, lang: Lang) -> Outlook {
         );
     }
     // A snapshot needs every process's report to reach K, and a marker to cross every channel.
-    let can_record =
-        bank.process_ids().all(|id| hears(world, id, keeper)) && (open == all || bank.variants.has(Variant::NoMarkers));
+    let can_record = bank.process_ids().all(|id| can_deliver(world, id, keeper))
+        && (open == all || bank.variants.has(Variant::NoMarkers));
     let can_recover = reachable == usize::from(count);
     let can_save = can_record || bank.mode == Mode::Checkpoints;
     let (en, zh) = match (can_recover, can_save) {

@@ -16,7 +16,7 @@ use engine::i18n::Text;
 use engine::sim::{Random, Record, Writes};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{Setting, flight_scan, given, progress, remember};
+use kit::{Setting, flight_scan, given, progress_monitor, stateful_monitor};
 
 // Rough rates for the limits on a run: how many items make one unit of work, or of weight in memory.
 const RECORDS_PER_WORK: usize = 8;
@@ -116,54 +116,54 @@ fn properties() -> Vec<Watch<Bank>> {
     vec![
         Watch::always("snapshot-sums", Text::new("Snapshots add up", "快照总额正确"), Text::new(
             "The balances and channels of a complete snapshot hold all the money.", "完整快照中的余额与在途金额之和等于总额。",
-        ), remember(claims::stored_snapshot_sums)).with_goal(remember(claims::snapshot_sums)),
+        ), stateful_monitor(claims::stored_snapshot_sums)).with_goal(stateful_monitor(claims::snapshot_sums)),
         Watch::always("line-consistent", Text::new("No orphans", "没有孤儿消息"), Text::new(
             "On the recovery line, every received payment has been sent.", "在恢复线上，收到的每笔付款都已发出。",
-        ), remember(claims::line_consistent)),
+        ), stateful_monitor(claims::line_consistent)),
         Watch::always("fifo", Text::new("Ordered channels", "信道有序"), Text::new(
             "Each channel delivers its payments once and in order.", "每条信道按顺序交付付款，每笔只交付一次。",
-        ), remember(claims::fifo)),
+        ), stateful_monitor(claims::fifo)),
         Watch::always("wal", Text::new("Log before page", "日志先于数据页"), Text::new(
             "No page on disk is newer than the log on disk.", "磁盘上的数据页不会领先于磁盘上的日志。",
-        ), remember(claims::wal)),
+        ), stateful_monitor(claims::wal)),
         Watch::always("durable", Text::new("Durability", "持久性"), Text::new(
             "Every confirmed transfer survives recovery.", "已确认的转账在恢复之后仍然存在。",
-        ), remember(claims::durable)),
+        ), stateful_monitor(claims::durable)),
         Watch::always("recovered-exactly", Text::new("Exact recovery", "恢复准确"), Text::new(
             "After recovery, the accounts reflect exactly the committed transfers.", "恢复之后，账户恰好反映已提交的转账。",
-        ), remember(claims::recovered_exactly)),
+        ), stateful_monitor(claims::recovered_exactly)),
         Watch::always("redo-kept", Text::new("Always recoverable", "随时可以恢复"), Text::new(
             "The disk always holds enough to recover exactly the committed transfers.", "磁盘上的内容始终足以准确恢复已提交的转账。",
-        ), remember(claims::redo_kept)),
+        ), stateful_monitor(claims::redo_kept)),
         Watch::always("money", Text::new("Money is conserved", "总额守恒"), Text::new(
             "Except between a crash and the end of its recovery, the balances and the money in transit add up to the initial total.",
             "除了从崩溃到恢复结束的这段时间，余额与在途金额之和都等于初始总额。",
-        ), remember(claims::conserved)),
+        ), stateful_monitor(claims::conserved)),
         Watch::sometimes("domino", Text::new("The domino effect", "多米诺效应"), Text::new(
             "A process discards two or more checkpoints.", "某个进程丢弃了至少两个检查点。",
-        ), remember(claims::domino)),
+        ), stateful_monitor(claims::domino)),
         Watch::sometimes("to-the-start", Text::new("Back to the start", "回到起点"), Text::new(
             "Every process has checkpoints, but must discard them all.", "每个进程都有检查点，却必须全部丢弃。",
-        ), remember::<_, ()>(|_, world, records| claims::to_the_start(world, records, CHECKPOINTS_MIN))),
+        ), stateful_monitor::<_, ()>(|_, world, records| claims::to_the_start(world, records, CHECKPOINTS_MIN))),
         Watch::sometimes("channel-caught", Text::new("Money in transit", "在途金额"), Text::new(
             "A complete snapshot has a payment in a channel.", "完整快照的信道中有付款。",
-        ), remember::<_, ()>(|_, world, records| claims::caught(world, records, COINS_MIN))),
+        ), stateful_monitor::<_, ()>(|_, world, records| claims::caught(world, records, COINS_MIN))),
         Watch::sometimes("unreal", Text::new("A state that never occurred", "从未出现的状态"), Text::new(
             "The recorded balances never occurred together during the snapshot.", "记录的各个余额在快照期间从未同时出现。",
-        ), remember(claims::stored_unreal)),
+        ), stateful_monitor(claims::stored_unreal)),
         Watch::sometimes("undone", Text::new("An answer is undone", "答复被撤销"), Text::new(
             "A rollback undoes a confirmed payment, so the history is not linearizable.", "回滚撤销了已确认的付款，因此历史不是可线性化的。",
-        ), remember(claims::undone)),
+        ), stateful_monitor(claims::undone)),
         Watch::sometimes("twice-redone", Text::new("Recovery is interrupted", "恢复被打断"), Text::new(
             "A server crashes during recovery, and recovery still finishes.", "服务器在恢复期间崩溃，恢复仍然完成。",
-        ), remember(|state, world, records| claims::interrupted(state, world, records, CRASHES_MIN))),
+        ), stateful_monitor(|state, world, records| claims::interrupted(state, world, records, CRASHES_MIN))),
         Watch::eventually("resumed", Text::new("Work resumes", "继续工作"), Text::new(
             "After the last fault, all servers work again.", "最后一次故障之后，所有服务器都会继续工作。",
-        ), progress(|world, _| is_working(world).then_some(Text::new("All servers are running.", "所有服务器都在工作。")))),
+        ), progress_monitor(|world, _| is_working(world).then_some(Text::new("All servers are running.", "所有服务器都在工作。")))),
         Watch::eventually("progress", Text::new("Progress", "取得进展"), Text::new(
             "After the last fault, a checkpoint or snapshot is completed, and the client's latest request is answered.",
             "最后一次故障之后，会有检查点或快照完成，客户端最近的请求也会得到答复。",
-        ), progress(|_, records| {
+        ), progress_monitor(|_, records| {
             has!(records, Note::Saved(_) | Note::Complete(_) | Note::MasterMoved(_))
                 .then_some(Text::new("The state is saved.", "状态已保存。"))
         })),

@@ -78,6 +78,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "line", search_settings: ["rate" = 1, "gap_ms" = 600, "latency_ms" = 20] {
         line "orphan" => { role: Needed, if_left_out: Variant::OrphansIgnored }

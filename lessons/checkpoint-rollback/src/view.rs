@@ -16,7 +16,7 @@ use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::scene::{Column, NodeKind, NodeTable, Pictogram, Shape, Tint, Zone};
 use kit::session::{Backdrop, Lesson, NodeFacts, Params, Picture, ViewRow};
-use kit::{arc, joined, row};
+use kit::{joined, row, timer_arc};
 
 pub const MONEY: Tint = Tint(1);
 pub const SAVED: Tint = Tint(3);
@@ -81,7 +81,7 @@ pub fn facts(world: &Sim, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let (Some(slot), bank) = (world.slot(id), world.protocol()) else { return };
     facts
         .role(status_label(world, id, lang))
-        .timer(arc(slot, &Timer::Checkpoint))
+        .timer(timer_arc(slot, &Timer::Checkpoint))
         .inspect(|| variables(world, id, lang));
     facts.tint(match &slot.node {
         None | Some(Node::Client(_)) => Tint::NEUTRAL,

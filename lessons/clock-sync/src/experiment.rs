@@ -10,7 +10,7 @@ use kit::scene::Tint;
 use kit::session::experiment::{Experiment, Series, Summary, Theory};
 use kit::session::{Param, Params};
 use kit::sweep::axis;
-use kit::{ask, param, told};
+use kit::{ask, find_in_notes, param};
 
 /// The id of the random stream for the time of the write. The world's own streams have lower ids.
 const WRITE_TIME_STREAM: u64 = 1 << 40;
@@ -70,7 +70,7 @@ fn wait_ms(params: &Params, _: usize, poll_s: f64, seed: u64) -> Option<f64> {
         if !world.step(&mut records) {
             return None;
         }
-        let waited = told(&records, |_, note| match note {
+        let waited = find_in_notes(&records, |_, note| match note {
             Note::Committed { waited_us, .. } => Some(*waited_us as f64 / 1e3),
             _ => None,
         });

@@ -11,7 +11,7 @@ use engine::i18n::{Text, text};
 use engine::sim::World;
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{PropertyRow, answers, given, property, remember, settles};
+use kit::{PropertyRow, answers, given, property, settles, stateful_monitor};
 
 #[rustfmt::skip]
 const CONTAINS: PropertyRow = ("contains", Kind::Always, Text::new("Intervals contain true time", "区间包含真实时间"), Text::new(
@@ -56,7 +56,7 @@ impl Claims for This {
     fn properties(params: &Params) -> Vec<Watch<ClockSync>> {
         let all_have_one = Text::new("Every server has an interval.", "每台服务器都有区间。");
         // `unless` changes only the verdict. The monitor itself must fall silent once an assumption was broken.
-        let contains = remember(|was_broken: &mut bool, world, step| {
+        let contains = stateful_monitor(|was_broken: &mut bool, world, step| {
             *was_broken |= broken_assumption(world, step).is_some();
             misses_true_time(world, step).filter(|_| !*was_broken)
         });
@@ -65,13 +65,15 @@ impl Claims for This {
             property(SYNCHRONISED, settles(all_have_one, all_have_intervals)),
         ];
         if Self::protocol(params).has_writes {
-            let order = remember(|(was_broken, last): &mut (bool, Option<i64>), world, step| {
+            let order = stateful_monitor(|(was_broken, last): &mut (bool, Option<i64>), world, step| {
                 *was_broken |= broken_assumption(world, step).is_some();
                 stamps_out_of_order(last, world, step).filter(|_| !*was_broken)
             });
             let is_done = Text::new("No write waits.", "没有写入在等待。");
             all.push(
-                property(ORDER, order).unless(sometimes(broken_assumption)).regardless(remember(stamps_out_of_order)),
+                property(ORDER, order)
+                    .unless(sometimes(broken_assumption))
+                    .regardless(stateful_monitor(stamps_out_of_order)),
             );
             all.push(property(ANSWERED, settles(is_done, |world| client(world).is_some_and(|it| it.queue.is_empty()))));
         }

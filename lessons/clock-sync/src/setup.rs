@@ -55,6 +55,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "interval" {
         line "wall" => { role: Wrong, if_included: Variant::WallClock }

@@ -12,7 +12,7 @@ use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{ask, each_asks, is_awake, talks};
+use kit::{ask, can_talk, each_asks, is_awake};
 
 type Script = kit::session::story::Script<ClockSync>;
 type Card = kit::session::story::Card<ClockSync>;
@@ -40,7 +40,7 @@ impl Teaching for This {
             )
         } else if let Some(id) = find(&|id| !is_awake(world, id)) {
             (id, say!(lang, "S{} is not running, so it tells no time.", "S{} 没有运行，无法报时。", id.0))
-        } else if let Some(id) = find(&|id| !talks(world, id, TIME)) {
+        } else if let Some(id) = find(&|id| !can_talk(world, id, TIME)) {
             (
                 id,
                 say!(

@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Zone};
 use kit::session::{Backdrop, Lesson, NodeFacts, Params, Picture};
-use kit::{arc, key_of, memory_row, talks};
+use kit::{can_talk, key_of, memory_row, timer_arc};
 
 impl Picture for ClockSyncLesson {
     type Memo = ();
@@ -66,7 +66,7 @@ impl Picture for ClockSyncLesson {
     }
     fn side(world: &World<ClockSync>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         let server = nodes.iter().find(|id| Self::is_server(world, **id))?;
-        Some(match talks(world, *server, TIME) {
+        Some(match can_talk(world, *server, TIME) {
             true => say!(lang, "reaches T", "能联系到 T"),
             false => say!(lang, "cannot synchronise", "无法同步"),
         })
@@ -87,7 +87,7 @@ fn in_ms(us: i64) -> String {
 pub fn facts(world: &World<ClockSync>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let clock = |us| Fact::words("clock", lang.pick("clock shows", "时钟读数"), in_ms(us));
     if let Some(server) = server(world, id) {
-        let timer = world.slot(id).and_then(|slot| arc(slot, &Timer::Wait).or(arc(slot, &Timer::Poll)));
+        let timer = world.slot(id).and_then(|slot| timer_arc(slot, &Timer::Wait).or(timer_arc(slot, &Timer::Poll)));
         facts.tint(colour(id)).timer(timer);
         if world.protocol().has_writes {
             write_facts(id, server, lang, facts);

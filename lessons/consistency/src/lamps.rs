@@ -13,8 +13,8 @@ use engine::checks::{Monitor, Verdict, Watch};
 use engine::i18n::{Lang, Text};
 use engine::protocols::register::{Command, Key, Reply, Value};
 use engine::sim::{NodeId, Record, What, World};
-use kit::remember_notes;
 use kit::scene::Lamp;
+use kit::stateful_note_monitor;
 
 // The indexes of the lamps on the stage.
 pub const LINEARIZABLE: usize = 0;
@@ -130,7 +130,7 @@ fn operation(call: &Call) -> (Operation<Register>, Key) {
 
 /// A monitor that hits when the lamp with the index `LAMP` goes out.
 pub fn goes_out<const LAMP: usize>() -> impl Monitor<Store> {
-    remember_notes(|history: &mut History, _, step: Step| {
+    stateful_note_monitor(|history: &mut History, _, step: Step| {
         let (level, _, _, description) = &LAMPS[LAMP];
         (history.record(step) && history.fails(*level, &crate::protocol::KEYS)).then(|| description.clone())
     })
@@ -148,7 +148,7 @@ fn is_cut_short(history: &mut History, _: &World<Store>, step: Step) -> Option<T
 pub fn properties() -> [Watch<Store>; 3] {
     fn watch<const LAMP: usize>() -> Watch<Store> {
         let (_, id, name, description) = LAMPS[LAMP].clone();
-        Watch::sometimes(id, name, description, goes_out::<LAMP>()).unless(remember_notes(is_cut_short))
+        Watch::sometimes(id, name, description, goes_out::<LAMP>()).unless(stateful_note_monitor(is_cut_short))
     }
     [watch::<LINEARIZABLE>(), watch::<SEQUENTIAL>(), watch::<CAUSAL>()]
 }

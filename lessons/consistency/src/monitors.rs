@@ -21,7 +21,7 @@ use litemap::LiteMap;
 /// The report that a client has `read` one value and missed the `expected` one.
 fn missed(world: &World<Store>, client: NodeId, key: Key, [read, expected]: [Option<Value>; 2], why: Text) -> Text {
     let (number, read, expected) = (world.protocol().number(client), content(key, read), content(key, expected));
-    kit::both(|lang| {
+    kit::bilingual(|lang| {
         let why = why.get(lang);
         engine::i18n::say!(
             lang,

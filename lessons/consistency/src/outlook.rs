@@ -5,19 +5,19 @@ use crate::store::replica_of;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// Why a client cannot be served in full, if that is so.
 fn obstacle(world: &World<Store>, id: NodeId, lang: Lang) -> Option<String> {
     let (store, replica) = (world.protocol(), replica_of(world, id));
     let number = store.number(id);
     match store.level {
-        _ if !talks(world, id, replica) => Some(say!(
+        _ if !can_talk(world, id, replica) => Some(say!(
             lang,
             "C{number} cannot reach its replica R{replica}, so its requests wait.",
             "C{number} 联系不上它使用的副本 R{replica}，请求只能等待。"
         )),
-        _ if talks(world, replica, PRIMARY) => None,
+        _ if can_talk(world, replica, PRIMARY) => None,
         Level::Linearizable => Some(say!(
             lang,
             "R{replica} cannot reach the primary R1, so the reads and writes of C{number} wait.",
@@ -40,7 +40,7 @@ pub fn outlook(world: &World<Store>, lang: Lang) -> Outlook {
     }
     let mut links = store.replica_ids().flat_map(|from| store.replica_ids().map(move |to| (from, to)));
     let accepts_writes = |id| store.level < Level::Sequential || id == PRIMARY;
-    let words = match links.find(|(from, to)| from != to && accepts_writes(*from) && !hears(world, *from, *to)) {
+    let words = match links.find(|(from, to)| from != to && accepts_writes(*from) && !can_deliver(world, *from, *to)) {
         Some((from, to)) => say!(
             lang,
             "Every running client reaches its replica, but copies cannot get from R{from} to R{to}.",

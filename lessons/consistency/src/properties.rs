@@ -15,7 +15,7 @@ use engine::protocols::register::Command;
 use engine::sim::{Record, RecordId, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{given, progress, remember_notes};
+use kit::{given, progress_monitor, stateful_note_monitor};
 
 /// The id, the name and the description of a property.
 type Row = (&'static str, Text, Text);
@@ -75,15 +75,16 @@ impl Claims for This {
         let Store { level, guarantees, .. } = Self::protocol(params);
         let mut all = Vec::new();
         if level >= Level::Linearizable {
-            all.push(always(LINEARIZABLE, remember_notes(linearizable_violation)));
+            all.push(always(LINEARIZABLE, stateful_note_monitor(linearizable_violation)));
         }
         if level >= Level::Sequential {
-            all.push(always(SEQUENTIAL, remember_notes(sequential_violation)));
+            all.push(always(SEQUENTIAL, stateful_note_monitor(sequential_violation)));
         }
         // The four session guarantees together give causal consistency.
         if level >= Level::Causal || guarantees == [true; 4] {
             all.push(
-                always(CAUSAL, remember_notes(causal_violation)).with_goal(remember_notes(causal_violation_by_value)),
+                always(CAUSAL, stateful_note_monitor(causal_violation))
+                    .with_goal(stateful_note_monitor(causal_violation_by_value)),
             );
         }
         let chosen = [
@@ -106,7 +107,7 @@ impl Claims for This {
         let agree = |world: &World<Store>, _: Step| {
             copies_agree(world).then_some(Text::new("The copies agree.", "各副本相同。"))
         };
-        all.push(eventually(CONVERGES, progress(agree)));
+        all.push(eventually(CONVERGES, progress_monitor(agree)));
         let none_is_open =
             |world: &World<Store>| world.protocol().client_ids().all(|id| session(world, id).open.is_none());
         all.push(eventually(ANSWERED, Answered::default()).while_true(none_is_open));

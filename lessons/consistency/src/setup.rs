@@ -55,6 +55,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "token", search_settings: ["nodes" = 3, "clients" = 3, "ask_every_ms" = 400] {
         line "writes" => { role: Needed, if_left_out: Variant::TokenOfReads }

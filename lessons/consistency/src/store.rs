@@ -51,7 +51,7 @@ pub fn requests(world: &World<Store>) -> u64 {
 
 /// The result of the read that ended in this step, if one did. The inner `None` is an empty key.
 pub fn read(step: Step) -> Option<Option<Value>> {
-    kit::told(step, |_, note| match note {
+    kit::find_in_notes(step, |_, note| match note {
         Note::Finished(Command::Get { .. }, value) => Some(*value),
         _ => None,
     })

@@ -11,7 +11,7 @@ use engine::protocols::register::{Command, Key, Value};
 use engine::sim::{NodeId, Record, What, World};
 use kit::scene::{Fact, Form, Lamp, NodeKind, Operation, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ReadHistory};
-use kit::{arc, disk_row, joined, row};
+use kit::{disk_row, joined, row, timer_arc};
 
 impl Picture for ConsistencyLesson {
     type Memo = ();
@@ -157,7 +157,7 @@ fn client_facts(world: &World<Store>, id: NodeId, lang: Lang, facts: &mut NodeFa
     };
     facts
         .role(say!(lang, "uses R{}", "使用 R{}", replica_of(world, id)))
-        .timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Resend)))
+        .timer(world.slot(id).and_then(|slot| timer_arc(slot, &Timer::Resend)))
         .show_as(lang.pick("operation", "操作"), Fact::new("last", "", last));
     if uses_tokens(store) {
         let counts = |counts| vector(counts, store.replicas);

@@ -23,7 +23,7 @@ pub fn chip(key: Key, value: Option<Value>) -> (String, Tint) {
 pub fn vector(counts: &Vector, min_len: u16) -> String {
     let used = counts.iter().rposition(|count| *count > 0).map_or(0, |last| last + 1);
     let counts = counts[..used.max(min_len.into())].iter().map(u32::to_string);
-    format!("[{}]", kit::strung(counts, ","))
+    format!("[{}]", kit::join_with(counts, ","))
 }
 
 fn request_capsule(operation: &Operation, lang: Lang) -> Capsule {
@@ -153,7 +153,7 @@ impl Wording for ConsistencyLesson {
         register::reply(*reply, lang)
     }
     fn parse_request(words: &str) -> Option<Request> {
-        let words = kit::strung(words.split_whitespace().map(str::to_owned), " ");
+        let words = kit::join_with(words.split_whitespace().map(str::to_owned), " ");
         let moves = (0..REPLICAS_MAX as u16).map(|id| Request::Move(NodeId(id)));
         let mut all = KEYS.into_iter().flat_map(|key| [Request::Read(key), Request::Write(key, None)]).chain(moves);
         all.find(|request| Self::print_request(request).eq_ignore_ascii_case(&words))

@@ -26,7 +26,7 @@ pub fn stored(world: &World<Ch>) -> Vec<Key> {
 pub fn talk(world: &World<Ch>, a: NodeId, b: NodeId) -> bool {
     let runs = |id: NodeId| matches!(world.slots()[id.index()].power, Power::Up);
     // `reach` counts the listed nodes that `a` can talk with.
-    runs(a) && runs(b) && kit::reach(world, a, [b].into_iter()) == 1
+    runs(a) && runs(b) && kit::count_reachable(world, a, [b].into_iter()) == 1
 }
 
 /// The routers that reach a client and a storage node, each with the latest ring that it knows or can learn.

@@ -14,9 +14,9 @@ use crate::protocol::{Key, Node, Op, Timer};
 use core::ops::Range;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
-use kit::arc;
 use kit::scene::{Area, Cell, Fact, Form, NodeKind, Pictogram, Piece, Point, Spot, Tint, Zone};
 use kit::session::NodeFacts;
+use kit::timer_arc;
 
 /// The colours belong to the nodes, so a key's chip has none.
 pub const KEY: Tint = Tint::NEUTRAL;
@@ -159,7 +159,7 @@ pub fn node(world: &World<Ch>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         let shows_keeper = id == config.keeper() && !is_idea(config);
         if shows_keeper {
             facts.role(lang.pick("keeper", "管理者")).crowned(true);
-            facts.timer(arc(slot, &Timer::Heartbeat));
+            facts.timer(timer_arc(slot, &Timer::Heartbeat));
         }
         // The number says nothing while there has been only one ring.
         if !is_idea(config) && (epoch > 1 || slot.disk.pending.is_some()) {
@@ -171,7 +171,7 @@ pub fn node(world: &World<Ch>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         }
     } else {
         let waiting = slot.node.as_ref().and_then(|node| node.client()?.waiting);
-        facts.timer(arc(slot, &Timer::ClientRetry));
+        facts.timer(timer_arc(slot, &Timer::ClientRetry));
         facts.show(match waiting {
             Some(it) => Fact::new("wish", verb(it.op, lang), vec![chip(it.op.key())]),
             None => Fact::new("wish", lang.pick("no request", "没有请求"), Vec::new()),
@@ -219,7 +219,7 @@ fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &m
     } else {
         facts.role(lang.pick("not in ring", "不在环中"));
     }
-    facts.timer(arc(slot, &Timer::Fetch));
+    facts.timer(timer_arc(slot, &Timer::Fetch));
     facts.show(keys(config, slot, lang).on_disk());
     if is_idea(config) {
         return;

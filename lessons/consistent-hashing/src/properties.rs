@@ -17,7 +17,7 @@ use engine::i18n::{Text, say, text};
 use engine::sim::{Micros, NodeId, Random, Record, World, sort_few};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{answers, both, noted, progress, remember, strung, told, wiped};
+use kit::{answers, bilingual, find_in_notes, join_with, noted, progress_monitor, stateful_monitor, wiped};
 use litemap::LiteMap;
 
 impl Claims for HashingLesson {
@@ -92,14 +92,14 @@ fn properties() -> Vec<Watch<Ch>> {
                 "While fewer than R replicas of a key are down or wiped, a running replica has the last acknowledged write, and a read that uses the current ring finds it.",
                 "只要一个键宕机或被清空的副本少于 R 个，运行中的副本里就有它最后一次确认的写入；按当前的环读取，也总能读到。",
             ),
-            remember(unreadable),
+            stateful_monitor(unreadable),
         )
-        .unless(remember(|(epoch, acknowledged): &mut (u64, Acknowledged), world, records| {
+        .unless(stateful_monitor(|(epoch, acknowledged): &mut (u64, Acknowledged), world, records| {
             let gone = on_no_disk(acknowledged, world, records);
             ring_lost(epoch, world, records)
                 .or(gone.map(|_| Text::new("every disk with a copy of a key lost it.", "存有某个键的所有磁盘都丢失了它。")))
         }))
-        .regardless(remember(on_no_disk)),
+        .regardless(stateful_monitor(on_no_disk)),
         Watch::always(
             "affected-arcs",
             Text::new("Only the affected arcs move", "只移动受影响的弧段"),
@@ -107,7 +107,7 @@ fn properties() -> Vec<Watch<Ch>> {
                 "When the members change, a key gets a new owner only if the new owner has just joined or the old one has left.",
                 "成员变化时，只有新的归属节点刚刚加入，或原来的归属节点已经离开，键的归属才会改变。",
             ),
-            remember(moved_needlessly),
+            stateful_monitor(moved_needlessly),
         ),
         Watch::always(
             "bound",
@@ -131,13 +131,13 @@ fn properties() -> Vec<Watch<Ch>> {
             "handover",
             Text::new("Keys change hands", "键的移交"),
             Text::new("A node takes keys over from another.", "有节点从另一个节点接管键。"),
-            sometimes(|_, records| told(records, took_over)),
+            sometimes(|_, records| find_in_notes(records, took_over)),
         ),
         Watch::sometimes(
             "failover",
             Text::new("Failover", "故障转移"),
             Text::new("A router gets no answer, and tries the next replica.", "路由器等不到应答，改试下一个副本。"),
-            sometimes(|_, records| told(records, failed_over)),
+            sometimes(|_, records| find_in_notes(records, failed_over)),
         ),
         Watch::eventually(
             "progress",
@@ -146,7 +146,7 @@ fn properties() -> Vec<Watch<Ch>> {
                 "When all faults have been repaired and a client writes, the write is acknowledged.",
                 "所有故障都恢复之后，只要有客户端写入，写入就会得到确认。",
             ),
-            progress(|_, records| {
+            progress_monitor(|_, records| {
                 let (key, _) = written(records).next()?;
                 Some(text!("A write of {key} was acknowledged.", "对 {key} 的写入得到确认。"))
             }),
@@ -219,7 +219,7 @@ fn on_no_disk(acknowledged: &mut Acknowledged, world: &World<Ch>, records: &[Rec
 /// Tracks acknowledged writes, and looks for a key that cannot be read back as acknowledged.
 fn unreadable(acknowledged: &mut Acknowledged, world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
     acknowledge(acknowledged, records);
-    told(records, |id, note| stale_read(acknowledged, world, id, note))
+    find_in_notes(records, |id, note| stale_read(acknowledged, world, id, note))
         .or_else(|| on_no_running_replica(acknowledged, world))
 }
 
@@ -248,9 +248,9 @@ fn on_no_running_replica(acknowledged: &Acknowledged, world: &World<Ch>) -> Opti
         machines.dedup();
         let down = machines.iter().filter(is_down_or_wiped).count();
         (down < promised).then(|| {
-            both(|lang| {
+            bilingual(|lang| {
                 let names = machines.iter().map(|id| node_label(*id));
-                let names = strung(names, lang.pick(", ", "、"));
+                let names = join_with(names, lang.pick(", ", "、"));
                 if promised == 1 {
                     return say!(
                         lang,

@@ -214,5 +214,5 @@ pub fn note(note: &Note, world: Option<&World<Ch>>, lang: Lang) -> NoteRow {
 fn first<'a>(keys: impl ExactSizeIterator<Item = &'a Key>) -> String {
     const SHOWN: usize = 8;
     let more = if keys.len() > SHOWN { " …" } else { "" };
-    kit::strung(keys.take(SHOWN).map(Key::to_string), " ") + more
+    kit::join_with(keys.take(SHOWN).map(Key::to_string), " ") + more
 }

@@ -62,6 +62,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "owner" {
         line "remainder" => { role: Wrong, if_included: Variant::Modulo }

@@ -15,7 +15,7 @@ use crate::protocol::{Key, Message, Note, View, node_label};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId, Record, What, World};
 use kit::session::{Refutation, Task};
-use kit::{Memory, Setting, add_once, given, is_down, joined, mistake, noted, notes, strung, task, when_remembered};
+use kit::{Memory, Setting, add_once, given, is_down, join_with, joined, mistake, noted, notes, task, when_remembered};
 use litemap::LiteMap;
 
 /// The settings that determine key placement, apart from the variant.
@@ -175,7 +175,7 @@ fn locations(world: &World<Ch>, keys: &[Key], lang: Lang) -> Option<String> {
         let holders = world.protocol().storage_ids().filter(|id| has(world, *id, *key));
         say!(lang, "{key} is on {}", "{key} 存于 {}", joined(holders.map(node_label), " "))
     };
-    (!keys.is_empty()).then(|| strung(keys.iter().take(3).map(location), lang.pick("; ", "；")))
+    (!keys.is_empty()).then(|| join_with(keys.iter().take(3).map(location), lang.pick("; ", "；")))
 }
 
 fn with_state(lang: Lang, en: &'static str, zh: &'static str, state: Option<String>) -> String {

@@ -5,7 +5,7 @@ use crate::protocol::{FLIPS, Gossip, Mode, Reply, Variant};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot};
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// Whether updates can go straight from one replica to another.
 fn passes_updates(world: &World, from: NodeId, to: NodeId) -> bool {
@@ -14,7 +14,7 @@ fn passes_updates(world: &World, from: NodeId, to: NodeId) -> bool {
     let is_discarded =
         counters.checksum && counters.has_slots() && world.slot(from).is_some_and(|slot| slot.lie == FLIPS);
     let is_pulled = counters.mode == Mode::State && counters.gossip == Gossip::Pull;
-    !is_discarded && hears(world, from, to) && (!is_pulled || hears(world, to, from))
+    !is_discarded && can_deliver(world, from, to) && (!is_pulled || can_deliver(world, to, from))
 }
 
 /// Two sentences: how far updates can spread, and then what is wrong with a replica, or else which clients are served.
@@ -61,8 +61,9 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
         ),
     };
     let retries_elsewhere = counters.variants.has(Variant::RetriesElsewhere);
-    let is_served =
-        |id: &NodeId| awake.iter().any(|to| (retries_elsewhere || *to == counters.home(*id)) && talks(world, *id, *to));
+    let is_served = |id: &NodeId| {
+        awake.iter().any(|to| (retries_elsewhere || *to == counters.home(*id)) && can_talk(world, *id, *to))
+    };
     let clients = world.ids().skip(counters.replicas.into());
     let (served, all) = (clients.filter(is_served).count(), counters.clients);
     let trouble =

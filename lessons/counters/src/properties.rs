@@ -24,7 +24,7 @@ use engine::protocols::register::Key;
 use engine::sim::{Input, MessageId, Micros, NodeFault, NodeId, Random, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{Setting, flight_scan, given, inputs, noted, remember, wiped};
+use kit::{Setting, flight_scan, given, inputs, noted, stateful_monitor, wiped};
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -51,10 +51,10 @@ impl Claims for This {
                     "The merge of all disks includes every confirmed update, unless its only copy was wiped.",
                     "合并所有磁盘的结果包含每一次已确认的更新，除非它仅有的一份已被清空。",
                 ),
-                remember(no_lost_add),
+                stateful_monitor(no_lost_add),
             )
-            .unless(remember(only_copy_wiped))
-            .regardless(remember(lost_for_good)),
+            .unless(stateful_monitor(only_copy_wiped))
+            .regardless(stateful_monitor(lost_for_good)),
             Watch::always(
                 "never-over",
                 Text::new("Nothing counts twice", "不会重复计数"),
@@ -62,7 +62,7 @@ impl Claims for This {
                     "No replica has added or subtracted more than the clients requested.",
                     "任何副本加上或减去的总量都不超过客户端请求的总量。",
                 ),
-                remember(never_over),
+                stateful_monitor(never_over),
             ),
             Watch::always(
                 "own-slot",
@@ -80,9 +80,9 @@ impl Claims for This {
                     "A replica's sums of additions and of subtractions never fall while it keeps its disk.",
                     "只要磁盘还在，副本的加法总量和减法总量都不会下降。",
                 ),
-                remember(grows),
+                stateful_monitor(grows),
             )
-            .unless(remember(counts_wiped)),
+            .unless(stateful_monitor(counts_wiped)),
             Watch::sometimes(
                 "apart",
                 Text::new("Replicas disagree", "副本出现分歧"),
@@ -99,7 +99,7 @@ impl Claims for This {
                     "All replicas hold the same counter after a disagreement.",
                     "出现分歧之后，所有副本的计数器重新相同。",
                 ),
-                remember(together_again),
+                stateful_monitor(together_again),
             ),
             Watch::eventually(
                 "converge",

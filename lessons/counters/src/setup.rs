@@ -68,6 +68,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "merge" {
         line "sum" => { role: Wrong, if_included: Variant::MergeAdds }

@@ -18,7 +18,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{Input, Record, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service, Traffic};
-use kit::{Setting, data_loss, given, notes, progress, remember_notes, settles, told};
+use kit::{Setting, data_loss, find_in_notes, given, notes, progress_monitor, settles, stateful_note_monitor};
 
 pub type Records<'a> = &'a [Record<Shop>];
 
@@ -61,7 +61,7 @@ impl Claims for This {
 
 /// The order that a step confirms to its user.
 pub fn confirmed_order(records: Records) -> Option<u32> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         Note::Ended { call, is_served: true } if is_order(call.request) => Some(call.request),
         _ => None,
     })
@@ -76,7 +76,7 @@ fn broken_assumption(world: &ShopWorld, records: Records) -> Option<Text> {
             "主库会确认备库还没有的订单。",
         ));
     }
-    told(records, |_, note| match note {
+    find_in_notes(records, |_, note| match note {
         Note::Deletes { .. } => Some(Text::new("somebody deleted the orders.", "有人删除了订单。")),
         Note::GoesAlone if design.has_failover => {
             Some(Text::new("the primary went on without its standby.", "主库不再等待备库，独自继续。"))
@@ -108,7 +108,7 @@ impl Monitor<Shop> for LostOrder {
         }
         // Databases that have forgotten their terms can elect a leader whose term is not the highest. `state::kept`
         // goes by terms, so after a data loss the new leader's table is read directly, with its whole log applied.
-        let elected = told(records, |id, note| matches!(note, Note::Elected { .. }).then_some(id));
+        let elected = find_in_notes(records, |id, note| matches!(note, Note::Elected { .. }).then_some(id));
         let kept = match elected.filter(|_| world.last_data_loss().is_some()) {
             Some(leader) => table_to_be(state::disk(world, leader)),
             None => state::kept(world),
@@ -133,7 +133,7 @@ fn orders_kept(is_strict: bool) -> Watch<Shop> {
 
 /// The order that a step charges.
 fn charged_order(records: Records) -> Option<u32> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         Note::Charges { order } | Note::ChargesAgain { order } => Some(order),
         _ => None,
     })
@@ -203,14 +203,14 @@ fn charged_once(is_guaranteed: bool) -> Watch<Shop> {
     let name = Text::new("Charged once", "只扣一次款");
     let statement = Text::new("No order is charged twice.", "任何订单都不会被扣两次款。");
     if is_guaranteed {
-        let watch = Watch::always("once", name, statement, kit::remember(charged_twice));
-        return watch.with_goal(remember_notes(charged_again));
+        let watch = Watch::always("once", name, statement, kit::stateful_monitor(charged_twice));
+        return watch.with_goal(stateful_note_monitor(charged_again));
     }
     let no_key =
         |_: &ShopWorld, _: Records| Some(Text::new("this design has no idempotency key.", "这个设计没有幂等键。"));
     // Without a key, the guarantee is withdrawn from the first step, so its own monitor never hits.
     let watch = Watch::always("once", name, statement, sometimes(|_, _| None));
-    watch.unless(sometimes(no_key)).regardless(kit::remember(charged_twice))
+    watch.unless(sometimes(no_key)).regardless(kit::stateful_monitor(charged_twice))
 }
 
 fn excessive_drift(world: &ShopWorld, records: Records) -> Option<Text> {
@@ -235,7 +235,7 @@ fn one_primary() -> Watch<Shop> {
         *has_drifted |= excessive_drift(world, records).is_some();
         two_primaries(world, records).filter(|_| !*has_drifted)
     };
-    let watch = Watch::always("one-primary", name, statement, kit::remember(on_good_clocks));
+    let watch = Watch::always("one-primary", name, statement, kit::stateful_monitor(on_good_clocks));
     watch.unless(sometimes(excessive_drift)).regardless(sometimes(two_primaries))
 }
 
@@ -246,7 +246,7 @@ fn can_recover(design: &Design) -> bool {
 
 /// For measuring availability: the result of the order that ends in this step, or else whether an order is open.
 fn order_traffic(world: &ShopWorld, records: Records) -> Option<Traffic> {
-    let ended = told(records, |_, note| match *note {
+    let ended = find_in_notes(records, |_, note| match *note {
         Note::Ended { call, is_served } if is_order(call.request) => Some(Traffic::ended(is_served)),
         _ => None,
     });
@@ -260,7 +260,7 @@ fn shop_recovers() -> Watch<Shop> {
     let confirmation = |_: &ShopWorld, records: Records| {
         confirmed_order(records).map(|_| Text::new("an order was confirmed", "有订单得到确认"))
     };
-    Watch::eventually("served", name, statement, progress(confirmation))
+    Watch::eventually("served", name, statement, progress_monitor(confirmation))
 }
 
 /// Hits while a confirmed order is unpaid. It keeps its own list of those confirmed, since the users may lose theirs.
@@ -282,5 +282,5 @@ fn every_order_paid() -> Watch<Shop> {
         statement,
         settles(Text::new("no confirmed order is unpaid", "没有未扣款的已确认订单"), is_paid),
     )
-    .except_while(kit::remember(unpaid))
+    .except_while(kit::stateful_monitor(unpaid))
 }

@@ -65,6 +65,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "fencing" {
         line "restart" => { role: Wrong, if_included: Variant::LeaseAtRestart }

@@ -55,7 +55,7 @@ pub fn databases(world: &ShopWorld) -> impl Iterator<Item = NodeId> + use<> {
 /// Whether two of three databases can talk to each other, and are online.
 pub fn has_majority(world: &ShopWorld) -> bool {
     databases(world).any(|one| {
-        !is_offline(world, one) && databases(world).any(|other| one < other && kit::talks(world, one, other))
+        !is_offline(world, one) && databases(world).any(|other| one < other && kit::can_talk(world, one, other))
     })
 }
 

@@ -5,9 +5,9 @@ use super::view::{FAILED, SITES};
 use crate::protocol::{Dns, Outcome};
 use engine::i18n::Lang;
 use engine::sim::{Micros, World};
+use kit::join_with;
 use kit::scene::{Chart, ChartLine, ChartPlot, Stroke};
 use kit::session::{Past, Sample, Sampling};
-use kit::strung;
 
 // The columns of a sample. A site's column is `site as usize`.
 const SENT_TO_A: usize = 0;
@@ -52,7 +52,7 @@ pub fn chart(users: u16, past: &Past<'_>, lang: Lang) -> Chart {
     let counts = table.iter().map(|(label, n)| [*label, n].join(colon));
     Chart {
         title: lang.pick("users, by latest visit", "用户最近一次访问").to_owned(),
-        words: strung(counts, lang.pick(", ", "，")),
+        words: join_with(counts, lang.pick(", ", "，")),
         table,
         plot: ChartPlot::Lines(lines),
     }

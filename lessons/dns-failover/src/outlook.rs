@@ -9,7 +9,7 @@ use crate::words::letter;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// The most sentences that fit on a phone.
 const SENTENCES_MAX: usize = 2;
@@ -52,13 +52,13 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
     };
     let reach = |site| say!(lang, "reach {}", "连上 {}", letter(site));
     let [all_reach_a, all_reach_b] =
-        Site::ALL.map(|site| report_unless_all(Job::User, &reach(site), &|user| talks(world, user, site.id())));
-    let answers = |server, resolver| talks(world, resolver, server) && !is_expired(world, server);
+        Site::ALL.map(|site| report_unless_all(Job::User, &reach(site), &|user| can_talk(world, user, site.id())));
+    let answers = |server, resolver| can_talk(world, resolver, server) && !is_expired(world, server);
     let can_look_up = report_unless_all(
         Job::User,
         lang.pick("get a fresh address from a name server", "从域名服务器得到新地址"),
         &|user| {
-            talks(world, user, dns.resolver_of(user))
+            can_talk(world, user, dns.resolver_of(user))
                 && dns.ids(Job::NameServer).any(|server| answers(server, dns.resolver_of(user)))
         },
     );
@@ -69,13 +69,15 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
         });
     }
     report_unless_all(Job::NameServer, lang.pick("get changes to the record", "得到记录的变更"), &|id| {
-        talks(world, id, PRIMARY)
+        can_talk(world, id, PRIMARY)
     });
     if is_awake(world, PRIMARY)
-        && report_unless_all(Job::Checker, lang.pick("report to N1", "向 N1 报告"), &|id| hears(world, id, PRIMARY))
+        && report_unless_all(Job::Checker, lang.pick("report to N1", "向 N1 报告"), &|id| {
+            can_deliver(world, id, PRIMARY)
+        })
     {
         for site in Site::ALL.into_iter().filter(|site| is_awake(world, site.id())) {
-            report_unless_all(Job::Checker, &reach(site), &|id| talks(world, id, site.id()));
+            report_unless_all(Job::Checker, &reach(site), &|id| can_talk(world, id, site.id()));
         }
     }
     let cut_off = if all_reach_a { Site::B } else { Site::A };
@@ -109,7 +111,8 @@ pub fn side(world: &World<Dns>, nodes: &[NodeId], lang: Lang) -> Option<&'static
     // Whether this side has running nodes with the job, and none of them can talk to any `wanted` node.
     let none_reaches = |job, wanted: &dyn Fn(NodeId) -> bool| {
         let here = || dns.ids(job).filter(|id| nodes.contains(id) && is_awake(world, *id));
-        here().next().is_some() && !here().any(|id| world.ids().any(|other| wanted(other) && talks(world, id, other)))
+        here().next().is_some()
+            && !here().any(|id| world.ids().any(|other| wanted(other) && can_talk(world, id, other)))
     };
     let has_job = |job| move |id| dns.job(id).0 == job;
     Some(match () {

@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
 use kit::scene::{Fact, Form, Piece, Shape, Spot, Tint, Zone};
 use kit::session::NodeFacts;
-use kit::{arc, disk_row};
+use kit::{disk_row, timer_arc};
 
 /// A lookup runs from the users through the resolvers to the name servers: to the right, or on a phone downwards.
 pub fn zones(dns: &Dns, lang: Lang) -> Vec<Zone> {
@@ -128,7 +128,7 @@ fn name_server_facts(world: &World<Dns>, id: NodeId, lang: Lang, facts: &mut Nod
         facts.show(Fact::new("record", "", vec![Piece::Bad(say!(lang, "copy expired", "副本已过期"))]).on_disk());
         return;
     }
-    let left = arc(slot, &Timer::Expire);
+    let left = timer_arc(slot, &Timer::Expire);
     facts.tint(tint(zone.www)).timer(left.filter(|_| dns.expire_s < DAY_S));
     facts.show(Fact::new("record", "", vec![chip(Name::Www, zone.www, lang)]).on_disk());
     if dns.checkers > 0 {

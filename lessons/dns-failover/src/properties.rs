@@ -11,7 +11,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Micros, NodeFault, Random, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{Setting, given, on_note, progress, remember, seen};
+use kit::{Setting, event_monitor, given, on_note, progress_monitor, stateful_monitor};
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -64,7 +64,7 @@ impl Claims for This {
 
 /// A property that is met once `happens` holds for some step.
 fn witness(id: &'static str, name: Text, description: Text, happens: fn(&World<Dns>, &Step) -> bool) -> Watch<Dns> {
-    Watch::sometimes(id, name, description.clone(), seen(description, happens))
+    Watch::sometimes(id, name, description.clone(), event_monitor(description, happens))
 }
 
 #[rustfmt::skip]
@@ -73,27 +73,27 @@ fn properties() -> Vec<Watch<Dns>> {
         Watch::always("ttl-kept", Text::new("Caches obey the TTL", "缓存遵守 TTL"), Text::new(
             "By its own clock, a resolver treats an address as fresh for at most its TTL, or the configured minimum.",
             "按解析器自己的时钟，地址的有效期不超过其 TTL 或所配置的下限。",
-        ), remember(|known: &mut Deadlines, world, step| known.overrun(world, step, Data::has_address))),
+        ), stateful_monitor(|known: &mut Deadlines, world, step| known.overrun(world, step, Data::has_address))),
         Watch::always("never-empty", Text::new("No empty answer", "应答不为空"), Text::new(
             "While a site is running, a name server gives an address for www, unless it has no zone or its clock says that the zone has expired.",
             "只要有站点在运行，域名服务器就会给出 www 的地址，除非它没有区域，或区域按其时钟已过期。",
-        ), remember(empty_answer)),
+        ), stateful_monitor(empty_answer)),
         Watch::always("same-serial-same-zone", Text::new("Same serial, same zone", "序列号相同则区域相同"), Text::new(
             "Zones with the same serial have the same records, and no serial goes back.",
             "序列号相同的区域，记录也相同；序列号从不倒退。",
-        ), remember(serial_misused)),
+        ), stateful_monitor(serial_misused)),
         Watch::always("newest-verdict", Text::new("The newest verdict counts", "以最新判定为准"), Text::new(
             "N1 never replaces a checker's verdict on a site with an older one.",
             "N1 从不用同一检查器对同一站点的旧判定覆盖新判定。",
-        ), remember(verdict_replaced)).with_goal(remember(verdict_outdated)),
+        ), stateful_monitor(verdict_replaced)).with_goal(stateful_monitor(verdict_outdated)),
         Watch::always("stale-last", Text::new("Stale answers are a last resort", "陈旧应答是最后手段"), Text::new(
             "A stale answer follows the resolver's own timeout or a failed lookup, obeys the stale limit by the resolver's clock, and has a TTL of at most 30 s.",
             "陈旧应答只在解析器自身的定时器超时或解析失败后给出，按其时钟不超过陈旧期限，且 TTL 至多为 30 秒。",
-        ), remember(Deadlines::needless_stale)),
+        ), stateful_monitor(Deadlines::needless_stale)),
         Watch::always("negative-bounded", Text::new("Negative answers expire", "否定应答会过期"), Text::new(
             "By its own clock, a resolver remembers a missing name for at most the negative TTL.",
             "按解析器自己的时钟，它缓存“域名不存在”的时间不超过否定应答的 TTL。",
-        ), remember(|known: &mut Deadlines, world, step| known.overrun(world, step, |data| data == Data::NxDomain))),
+        ), stateful_monitor(|known: &mut Deadlines, world, step| known.overrun(world, step, |data| data == Data::NxDomain))),
         witness("served-by-b", Text::new("Served by B", "由 B 提供服务"),
             Text::new("A user gets a page from B.", "用户从 B 取得页面。"),
             |_, step| outcome(step) == Some(Outcome::Served(Site::B))),
@@ -110,6 +110,6 @@ fn properties() -> Vec<Watch<Dns>> {
         Watch::eventually("one-serial", Text::new("The name servers agree", "域名服务器达成一致"), Text::new(
             "After the last fault, all name servers have the same zone and serial.",
             "最后一次故障之后，所有域名服务器的区域和序列号都相同。",
-        ), progress(|world, _| is_in_sync(world).then(|| Text::new("All copies are equal.", "所有副本都相同。")))),
+        ), progress_monitor(|world, _| is_in_sync(world).then(|| Text::new("All copies are equal.", "所有副本都相同。")))),
     ]
 }

@@ -69,6 +69,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "answer", search_settings: ["mode" = "zone", "stale" = "on"] {
         line "left" => { role: Needed, if_left_out: Variant::FullTtl }

@@ -13,7 +13,10 @@ use crate::protocol::{Ask, Data, Dns, Job, Message, Note, Outcome, PRIMARY, Site
 use engine::checks::Monitor;
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::session::{Refutation, Task};
-use kit::{Memory, ask, inputs, is_down, is_well, mistake, noted, reach, sent, task, when_lasting, when_remembered};
+use kit::{
+    Memory, ask, count_reachable, inputs, is_down, mistake, noted, runs_at_full_speed, sent, task, when_lasting,
+    when_remembered,
+};
 
 const A: NodeId = Site::A.id();
 /// 95 % of the longest failover, which takes 92 s: three probe intervals of 10 s, a timeout of 2 s, and a TTL of 60 s.
@@ -51,7 +54,7 @@ pub fn tasks() -> Vec<Task<Dns>> {
             served_stale(world, step) => ("a resolver gives an address whose TTL has run out", "解析器给出 TTL 已耗尽的地址");
         }),
         task!("false-alarm", settings: ["mode" = "failover", "variant" = "none", "checkers" = 3, "agree" = "few"], |world, step| {
-            never inputs(step).any(|input| !is_well(world, A) || *input == ask(PRIMARY, &Ask::Point(Site::B)))
+            never inputs(step).any(|input| !runs_at_full_speed(world, A) || *input == ask(PRIMARY, &Ask::Point(Site::B)))
                 => ("A has always run well, and nobody has pointed www to B by hand", "A 始终正常运行，也没有人手动把 www 指向 B");
             all_reach_a(world) => ("every user can reach A", "每个用户都能连上 A");
             points_to_b(world) => ("N1 points www to B", "N1 把 www 指向 B");
@@ -91,7 +94,7 @@ pub fn refutations() -> Vec<Refutation<Dns>> {
             |world, step| outcome(step) == Some(Outcome::TimedOut(Site::A)) && zone(world, PRIMARY).is_some_and(|zone| zone.ttl_s == 1)),
         mistake!("propagates", script: "propagates", settings: ["mode" = "crowd"], left_behind(Micros::from_s(30))),
         mistake!("takes-over", script: "steady", settings: ["mode" = "zone", "ttl_s" = 0, "ask_every_s" = 0],
-            |world, step| is_well(world, PRIMARY) && response(world, step, Job::NameServer).is_some_and(|(id, ..)| id != PRIMARY)),
+            |world, step| runs_at_full_speed(world, PRIMARY) && response(world, step, Job::NameServer).is_some_and(|(id, ..)| id != PRIMARY)),
         mistake!("low-is-free", script: "steady", settings: ["ttl_s" = 0, "ask_every_s" = 0],
             when_remembered(many_queries)),
         mistake!("stop-answering", script: "break-closed", settings: ["variant" = "fail-closed"], breaks "never-empty"),
@@ -159,7 +162,7 @@ fn tries_a(step: &Step) -> bool {
 }
 
 fn all_reach_a(world: &World<Dns>) -> bool {
-    reach(world, A, world.protocol().ids(Job::User)) == usize::from(world.protocol().users)
+    count_reachable(world, A, world.protocol().ids(Job::User)) == usize::from(world.protocol().users)
 }
 
 fn is_anyone_at_a(world: &World<Dns>) -> bool {

@@ -8,7 +8,7 @@ use crate::protocol::{BAD_NIC, Nodes};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// For each closed file, the number of its valid replicas on these nodes, and its block.
 fn replica_counts(world: &Cluster, on: Nodes) -> Vec<(u16, u16)> {
@@ -21,7 +21,7 @@ fn replica_counts(world: &Cluster, on: Nodes) -> Vec<(u16, u16)> {
 /// Whether the name node has yet to give up on a data node that it cannot hear.
 fn awaits_death(world: &Cluster) -> bool {
     let hdfs = world.protocol();
-    let is_silent = |id| !hears(world, id, hdfs.name_node());
+    let is_silent = |id| !can_deliver(world, id, hdfs.name_node());
     let silent = hdfs.data_nodes().only(&is_silent);
     name_node(world).is_some_and(|memory| {
         let not_yet_dead = silent.0 & !memory.dead.0;
@@ -33,7 +33,7 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
     let (nn, all) = (world.protocol().name_node(), world.protocol().data_nodes());
     // Whether some client reaches both the name node and this node. Clients have the ids after the name node.
     let is_usable_by_client =
-        |id| world.ids().any(|client| client > nn && talks(world, client, nn) && talks(world, client, id));
+        |id| world.ids().any(|client| client > nn && can_talk(world, client, nn) && can_talk(world, client, id));
     let healthy = all.only(&|id| world.slots()[id.index()].lie != BAD_NIC);
     if !is_awake(world, nn) {
         let words = say!(
@@ -69,14 +69,14 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
             "客户端能访问到每个文件的至少 {count} 个有效副本。"
         ),
     };
-    let is_cut_off_client = |id: &NodeId| *id > nn && is_awake(world, *id) && !talks(world, *id, nn);
+    let is_cut_off_client = |id: &NodeId| *id > nn && is_awake(world, *id) && !can_talk(world, *id, nn);
     if is_usable_by_client(nn)
         && let Some(id) = world.ids().find(is_cut_off_client)
     {
         sentence +=
             &say!(lang, " That leaves out C{}, which cannot reach NN.", "C{} 除外，它联系不上 NN。", id.0 - nn.0);
     }
-    let (reached, all) = (healthy.only(&|id| talks(world, id, nn)).size(), all.size());
+    let (reached, all) = (healthy.only(&|id| can_talk(world, id, nn)).size(), all.size());
     sentence += &say!(
         lang,
         " NN reaches {reached} healthy data nodes of {all}.",

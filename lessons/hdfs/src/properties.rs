@@ -21,11 +21,11 @@ use engine::i18n::{Text, text};
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, Random, RecordId, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{answers, given, is_well, notes, on_note, remember, seen, sent, told};
+use kit::{answers, event_monitor, find_in_notes, given, notes, on_note, runs_at_full_speed, sent, stateful_monitor};
 
 /// A monitor that hits with this text when `is` holds. It takes a function pointer, so that all uses share their code.
 fn hits_when(en: &'static str, zh: &'static str, is: fn(&Cluster, &Records) -> bool) -> impl Monitor<Hdfs> {
-    seen(Text::new(en, zh), is)
+    event_monitor(Text::new(en, zh), is)
 }
 
 /// A monitor that hits whenever `violation` returns a description.
@@ -104,7 +104,7 @@ impl Claims for This {
                     "A recovery keeps every acknowledged packet, and invents none.",
                     "恢复会保留所有已确认的数据包，也不会凭空增加数据包。",
                 ),
-                remember(acked_lost),
+                stateful_monitor(acked_lost),
             )
             .unless(journal_loss()),
             Watch::always(
@@ -139,7 +139,7 @@ impl Claims for This {
                     "After a checksum error, the writer drops a node that has damaged a packet.",
                     "出现校验和错误后，写入者会排除损坏过数据包的节点。",
                 ),
-                remember(wrong_blame),
+                stateful_monitor(wrong_blame),
             ),
             Watch::always(
                 "replies-only",
@@ -159,7 +159,7 @@ impl Claims for This {
 
 /// Hits once the name node has lost files from its journal, which the protocol assumes never happens.
 fn journal_loss() -> impl Monitor<Hdfs> {
-    remember(Journal::loss)
+    stateful_monitor(Journal::loss)
 }
 
 /// The properties on repairs: three that some run should show, and two that every run must reach.
@@ -190,7 +190,7 @@ fn recoveries() -> Vec<Watch<Hdfs>> {
             text("Every block gets all its replicas, on two racks.", "每个数据块都会补齐副本，并跨两个机架。"),
             Settles::new(is_restored, text("No replica is missing.", "副本已补齐。")),
         )
-        .unless(remember(cannot_heal))
+        .unless(stateful_monitor(cannot_heal))
         .while_true(is_restored),
         Watch::eventually(
             "no-excess",
@@ -248,7 +248,8 @@ impl Hash for Settles {
 impl Monitor<Hdfs> for Settles {
     fn observe(&mut self, world: &Cluster, records: &Records) -> Signal {
         let is_check = self.journal.loss(world, records).is_none() && is_replica_check(records);
-        let has_active_fault = || world.network().cuts().next().is_some() || !world.ids().all(|id| is_well(world, id));
+        let has_active_fault =
+            || world.network().cuts().next().is_some() || !world.ids().all(|id| runs_at_full_speed(world, id));
         let has_relapsed = || is_check && self.was_good && has_active_fault() && !(self.is_good)(world);
         if world.last_fault() != self.last_fault || has_relapsed() {
             (self.last_fault, self.was_good) = (world.last_fault(), false);
@@ -319,7 +320,7 @@ fn own_last_deleted(world: &Cluster, records: &Records) -> Option<Text> {
 
 /// Reports the deletion of a file's last valid replica, on a node that `may_hold` accepts.
 fn last_deleted_among(world: &Cluster, records: &Records, may_hold: fn(&File, NodeId) -> bool) -> Option<Text> {
-    told(records, |id, note| {
+    find_in_notes(records, |id, note| {
         let Note::Deleted(block, replica) = *note else {
             return None;
         };
@@ -416,7 +417,7 @@ fn one_rack(world: &Cluster, records: &Records) -> Option<Text> {
 /// Reports a copy that is ordered although enough replicas exist. A replica counts only once its node has reported. No
 /// time limit would do, because every report may be lost.
 fn needless_copy(world: &Cluster, records: &Records) -> Option<Text> {
-    told(records, |_, note| {
+    find_in_notes(records, |_, note| {
         let Note::Copying(block, _) = *note else {
             return None;
         };
@@ -445,7 +446,7 @@ fn wrong_blame(faulty: &mut Nodes, _: &Cluster, records: &Records) -> Option<Tex
     if sent(records).any(|(_, message)| matches!(message, Message::Write(_, /* damaged */ true))) {
         faulty.set(records.last()?.node()?, true);
     }
-    let nodes = told(records, |_, note| match *note {
+    let nodes = find_in_notes(records, |_, note| match *note {
         Note::Dropped(nodes, damaged) if damaged && nodes.0 & faulty.0 == 0 => Some(names(nodes)),
         _ => None,
     })?;

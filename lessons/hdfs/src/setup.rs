@@ -57,6 +57,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "place", search_settings: ["racks" = 2, "files" = 1, "packets" = 1] {
         line "racks" => { role: Needed, if_left_out: Variant::RackBlind }

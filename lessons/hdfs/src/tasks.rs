@@ -7,7 +7,7 @@ use crate::protocol::{Hdfs, Nodes, Note, Reply};
 use engine::checks::Monitor;
 use engine::sim::Micros;
 use kit::session::{Refutation, Task};
-use kit::{Memory, answers, checklist, hears, mistake, noted, notes, task, when, when_lasting};
+use kit::{Memory, answers, can_deliver, checklist, mistake, noted, notes, task, when, when_lasting};
 
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Hdfs>> {
@@ -117,7 +117,7 @@ fn silence_s(world: &Cluster) -> u64 {
 /// By when a node that is merely silent will have been declared dead.
 fn false_death_at(world: &Cluster) -> Option<Micros> {
     let hdfs = world.protocol();
-    let is_silent = hdfs.data_nodes().any(|id| !hears(world, id, hdfs.name_node()));
+    let is_silent = hdfs.data_nodes().any(|id| !can_deliver(world, id, hdfs.name_node()));
     (is_silent && down_nodes(world).size() == 0).then(|| world.now() + hdfs.seconds(silence_s(world)))
 }
 

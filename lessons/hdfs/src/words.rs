@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Lie, NodeId};
 use kit::scene::{Capsule, Tint};
 use kit::session::{Handled, LieChoice, MessageRow, NoteRow, Wanted, Wording};
-use kit::{phrases, strung};
+use kit::{join_with, phrases};
 
 const HONEST: Lie = Lie(0);
 
@@ -58,7 +58,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
                 Order::Delete(block) => Capsule::new(lang.pick("delete", "删除")).with_chip(file(block)),
                 Order::Recover(block, ..) => Capsule::new(lang.pick("recover", "恢复")).with_chip(file(block)),
             }},
-            description: {strung(orders.iter().map(|it| order(*it, lang)), "; ")},
+            description: {join_with(orders.iter().map(|it| order(*it, lang)), "; ")},
         }
         ReportNow => {
             kind: Control, exchange: Asks, letters: "!", handler: "at_data_node",

@@ -7,7 +7,7 @@ use crate::protocol::{Heartbeat, Node, Swim, Variant};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId, World};
 use kit::session::{Outlook, Picture};
-use kit::{hears, is_awake, is_down, talks};
+use kit::{can_deliver, can_talk, is_awake, is_down};
 
 fn is_stopped(world: &World<Heartbeat>, id: NodeId) -> bool {
     matches!(world.node(id), Some(Node::Server(server)) if server.stopped)
@@ -15,7 +15,7 @@ fn is_stopped(world: &World<Heartbeat>, id: NodeId) -> bool {
 
 /// How many servers can get their heartbeats to a monitor.
 fn servers_heard(world: &World<Heartbeat>, monitor: NodeId) -> usize {
-    let beats = |id: &NodeId| hears(world, *id, monitor) && !is_stopped(world, *id);
+    let beats = |id: &NodeId| can_deliver(world, *id, monitor) && !is_stopped(world, *id);
     world.protocol().server_ids().filter(beats).count()
 }
 
@@ -40,7 +40,7 @@ pub fn outlook(world: &World<Heartbeat>, lang: Lang) -> Outlook {
     let mut sentence =
         say!(lang, "{name} can hear {heard} of {all} servers.", "{name} 能听到 {all} 台服务器中的 {heard} 台。");
     let alive = || heartbeat.server_ids().filter(|id| !is_down(world, *id) && !is_stopped(world, *id));
-    let unheard = || alive().filter(|id| !hears(world, *id, monitor));
+    let unheard = || alive().filter(|id| !can_deliver(world, *id, monitor));
     sentence += &if let count @ 2.. = unheard().count() {
         say!(
             lang,
@@ -53,7 +53,7 @@ pub fn outlook(world: &World<Heartbeat>, lang: Lang) -> Outlook {
             " S{id} has not crashed, but to {name} its silence looks like a crash.",
             "S{id} 并未崩溃，但在 {name} 看来，它的静默与崩溃无异。"
         )
-    } else if let Some(id) = alive().find(|id| !hears(world, monitor, *id)) {
+    } else if let Some(id) = alive().find(|id| !can_deliver(world, monitor, *id)) {
         say!(lang, " Its answers cannot reach S{id}.", "它的答复到不了 S{id}。")
     } else if heartbeat.monitor_ids().any(|id| !is_awake(world, id)) {
         say!(lang, " The other monitor is not running.", "另一个监控器没有运行。")
@@ -72,8 +72,8 @@ fn swim_outlook(world: &World<Heartbeat>, swim: &Swim, lang: Lang) -> Outlook {
     let mut remark = say!(lang, " They can all probe each other.", "它们都能互相探测。")
         + &timing_remark(world, lang).unwrap_or_default();
     'pairs: for a in awake() {
-        for b in awake().filter(|b| *b > a && !talks(world, a, *b)) {
-            if !has_helpers || !awake().any(|helper| talks(world, a, helper) && talks(world, helper, b)) {
+        for b in awake().filter(|b| *b > a && !can_talk(world, a, *b)) {
+            if !has_helpers || !awake().any(|helper| can_talk(world, a, helper) && can_talk(world, helper, b)) {
                 remark = say!(
                     lang,
                     " S{a} and S{b} cannot probe each other, which looks to each like a crash.",
@@ -115,7 +115,7 @@ pub fn side(world: &World<Heartbeat>, nodes: &[NodeId], lang: Lang) -> Option<St
     let heartbeat = world.protocol();
     let all = heartbeat.servers;
     let awake = || nodes.iter().filter(|id| is_awake(world, **id));
-    let is_heard = |id: &NodeId| heartbeat.monitor_ids().any(|monitor| hears(world, *id, monitor));
+    let is_heard = |id: &NodeId| heartbeat.monitor_ids().any(|monitor| can_deliver(world, *id, monitor));
     // The monitors have the highest ids.
     let monitor_on_this_side = awake().find(|id| **id >= heartbeat.monitor());
     Some(match monitor_on_this_side {

@@ -28,7 +28,7 @@ use engine::protocols::variants::Variants;
 use engine::sim::{Input, Latency, LinkChange, LinkSettings, LinkTo, Micros, NodeId, Power, Random, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{Setting, flight_scan, given, is_down, lasting, progress, told};
+use kit::{Setting, find_in_notes, flight_scan, given, is_down, lasting, progress_monitor};
 
 impl Claims for HeartbeatLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -224,7 +224,7 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
                 "After the last fault, every node that is down is suspected by all that watch it.",
                 "最后一次故障之后，每个宕机的节点都会被所有监视它的节点怀疑。",
             ),
-            progress(|world, _| complete(world)),
+            progress_monitor(|world, _| complete(world)),
         ),
         Watch::eventually(
             "accurate",
@@ -233,14 +233,14 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
                 "After the last fault, every node that runs is trusted by all that it can talk with.",
                 "最后一次故障之后，每个正在运行的节点都会得到所有能与它通信的节点的信任。",
             ),
-            progress(|world, _| accurate(world)),
+            progress_monitor(|world, _| accurate(world)),
         ),
     ]
 }
 
 /// Describes a suspicion that begins in this step: of a crashed server if `down`, and otherwise of one that is up.
 fn suspected(world: &World<Heartbeat>, records: &[Record<Heartbeat>], down: bool) -> Option<Text> {
-    let node = told(records, |id, note| {
+    let node = find_in_notes(records, |id, note| {
         let is_monitor = id >= world.protocol().monitor();
         let node = match note {
             Note::Suspected { node } if is_monitor => *node,
@@ -258,7 +258,7 @@ fn suspected(world: &World<Heartbeat>, records: &[Record<Heartbeat>], down: bool
 
 /// A member that is given this status in a step.
 pub(super) fn listed(records: &[Record<Heartbeat>], status: Status) -> Option<NodeId> {
-    told(records, |_, note| match note {
+    find_in_notes(records, |_, note| match note {
         Note::Listed(update) if update.entry.status == status => Some(update.node),
         _ => None,
     })

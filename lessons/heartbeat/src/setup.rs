@@ -74,6 +74,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     // Delays that vary much, so that a late heartbeat can hide a crash.
     rule "suspect", search_settings: ["latency_ms" = 80] {

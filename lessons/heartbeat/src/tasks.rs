@@ -9,7 +9,9 @@ use engine::checks::Monitor;
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, What, World};
 use kit::session::{Refutation, Task};
-use kit::{Memory, add_once, checklist, everybody_runs, inputs, is_down, is_well, mistake, noted, notes, task};
+use kit::{
+    Memory, add_once, checklist, everybody_runs, inputs, is_down, mistake, noted, notes, runs_at_full_speed, task,
+};
 
 type Step<'a> = &'a [Record<Heartbeat>];
 
@@ -51,7 +53,7 @@ pub fn tasks() -> Vec<Task<Heartbeat>> {
         }),
         task!("patience",
             settings: ["scheme" = "monitor", "mode" = "phi", "variant" = "none", "threshold" = 8], |world, step| {
-            is_well(world, world.protocol().monitor())
+            runs_at_full_speed(world, world.protocol().monitor())
                 => ("the monitor runs, and is not slowed down", "监控器正在运行，且没有被减速");
             milestone longest_timeout(world).is_some_and(|(ms, _)| ms * 1_000 >= LONG_TIMEOUT_US)
                 => (|lang| timeout_progress(world, lang));

@@ -17,7 +17,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, World};
 use kit::scene::{Chart, Column, NodeKind, NodeTable, Pictogram, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow};
-use kit::{arc, joined, memory_row};
+use kit::{joined, memory_row, timer_arc};
 
 /// The colour of nodes that are taken for alive.
 pub const ALIVE: Tint = Tint(3);
@@ -135,7 +135,7 @@ pub fn facts(world: &World<Heartbeat>, id: NodeId, lang: Lang, facts: &mut NodeF
             }
             let watched = world.protocol().monitor_ids().zip(&server.monitors);
             facts.tint(if is_suspected { SUSPECTED } else { ALIVE });
-            facts.timer(arc(slot, &Timer::Beat));
+            facts.timer(timer_arc(slot, &Timer::Beat));
             facts.inspect(|| watched_rows(&watched.collect::<Vec<_>>(), world, now, lang));
         }
         Node::Member(member) => group::describe(world, (id, member), slot, lang, facts),

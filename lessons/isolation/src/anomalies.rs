@@ -9,10 +9,10 @@ use crate::bank::{Step, World, stored};
 use crate::protocol::{Disk, Key, Note, Version};
 use crate::unversioned::{Source, UnversionedReads};
 use engine::i18n::{Text, text};
-use kit::{noted, notes, told};
+use kit::{find_in_notes, noted, notes};
 
 pub fn dirty_read(_: &World, step: Step) -> Option<Text> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::ReadUncommitted { client, writer, key } => Some(text!(
             "C{} read a value of {key} that C{} had not committed.",
             "C{} 读到了 C{} 尚未提交的 {key} 值。",
@@ -48,7 +48,7 @@ pub fn lost_update_by_stamps(world: &World, step: Step) -> Option<Text> {
 
 /// Reports a commit that replaces another version of a key than the one that it read last.
 pub fn lost_update(unversioned: &mut UnversionedReads, world: &World, step: Step) -> Option<Text> {
-    let found = told(step, |_, note| {
+    let found = find_in_notes(step, |_, note| {
         let Note::Committed { client, reads, writes, .. } = note else { return None };
         writes.iter().find_map(|&key| match unversioned.last_source(*client, key, reads) {
             Some(Source::Uncommitted) => None,
@@ -76,7 +76,7 @@ pub fn lost_update(unversioned: &mut UnversionedReads, world: &World, step: Step
 /// Reports a commit that read versions which were never current together. It is enough to check the time at which the
 /// newest of them was written.
 pub fn read_skew(unversioned: &mut UnversionedReads, world: &World, step: Step) -> Option<Text> {
-    let found = told(step, |_, note| {
+    let found = find_in_notes(step, |_, note| {
         let Note::Committed { client, reads, .. } = note else { return None };
         let reads = unversioned.stored_among(*client, reads);
         let &(new_key, newest) = reads.iter().max_by_key(|(_, stamp)| stamp)?;

@@ -16,7 +16,7 @@ use engine::i18n::{Lang, Text, text};
 use kit::scene::Lamp;
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{PropertyRow, given, property, remember, settles};
+use kit::{PropertyRow, given, property, settles, stateful_monitor};
 
 // The indexes of the lamps, and of the rows of `GUARANTEES` and `ANOMALIES`.
 const DIRTY_READ_LAMP: usize = 0;
@@ -91,9 +91,9 @@ impl Claims for This {
 /// their anomalies.
 fn watches([dirty, lost, skew, cycle]: [PropertyRow; 4], reads_dirty: bool) -> Vec<Watch<Isolation>> {
     let version_checks = [
-        property(lost, remember(lost_update)).with_goal(sometimes(lost_update_by_stamps)),
-        property(skew, remember(read_skew)),
-        property(cycle, remember(dependency_cycle)),
+        property(lost, stateful_monitor(lost_update)).with_goal(sometimes(lost_update_by_stamps)),
+        property(skew, stateful_monitor(read_skew)),
+        property(cycle, stateful_monitor(dependency_cycle)),
     ];
     let unless_hidden =
         |watch: Watch<Isolation>| if reads_dirty { watch.unless(sometimes(hidden_by_dirty_read)) } else { watch };

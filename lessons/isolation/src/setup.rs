@@ -57,6 +57,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "isolate" {
         line "dirty" => { role: Wrong, if_included: Variant::DirtyRead }

@@ -15,7 +15,7 @@ use engine::sim::{Input, Latency, LinkChange, LinkTo, NodeFault, NodeId, Power, 
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{YES, ask, is_awake, talks};
+use kit::{YES, ask, can_talk, is_awake};
 
 type Script = kit::session::story::Script<Isolation>;
 type Card = kit::session::story::Card<Isolation>;
@@ -42,7 +42,7 @@ impl Teaching for This {
         let clients = || world.protocol().client_ids();
         let wait = clients().find_map(|id| Some([id, *blockers(world, id).first()?].map(name)));
         let holds_locks = |id| transaction(world, id).is_some_and(|it| it.locks != [None; 3]);
-        let silent_holder = clients().find(|id| holds_locks(*id) && !talks(world, *id, DB)).map(name);
+        let silent_holder = clients().find(|id| holds_locks(*id) && !can_talk(world, *id, DB)).map(name);
         let sentence = match (wait, silent_holder) {
             _ if !is_awake(world, DB) => {
                 say!(lang, "DB is not running, so no statement is answered.", "DB 没有运行，任何语句都得不到答复。")

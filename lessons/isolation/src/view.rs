@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Record, What};
 use kit::scene::{Fact, Form, Lamp, NodeKind, Operation, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ReadHistory, Wording};
-use kit::{arc, disk_row, memory_row};
+use kit::{disk_row, memory_row, timer_arc};
 
 const FAILURE_TINT: Tint = Tint(6);
 /// The reads or writes, by key, of a transaction that has made none.
@@ -127,7 +127,7 @@ fn database_facts(world: &World, lang: Lang, facts: &mut NodeFacts) {
         }
         Level::Serializable => lang.pick("two-phase locking", "两阶段锁"),
     });
-    facts.timer(world.protocol().client_ids().find_map(|id| arc(world.slot(DB)?, &Timer::Idle(id))));
+    facts.timer(world.protocol().client_ids().find_map(|id| timer_arc(world.slot(DB)?, &Timer::Idle(id))));
     let [x, mut y, z] = Key::ALL.map(|key| account(world, key, lang));
     // Only scripts use z, so it has no row of its own. It joins the row of y once it is locked or has been written.
     let has_z_more_than_value = z.len() > 1;

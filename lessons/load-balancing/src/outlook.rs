@@ -4,7 +4,7 @@ use super::parts::{Site, balancer_at};
 use crate::protocol::Check;
 use engine::i18n::{Lang, say};
 use engine::sim::{Lie, Micros, NodeId};
-use kit::{is_awake, talks};
+use kit::{can_talk, is_awake};
 
 /// A server that neither hangs nor answers with errors.
 const HONEST: Lie = Lie(0);
@@ -15,7 +15,7 @@ const SECOND_US: u64 = 1_000_000;
 pub fn outlook(world: &Site, lang: Lang) -> String {
     let protocol = world.protocol();
     // The users have the ids after the database's. Each group of users sends to one balancer.
-    let users = world.ids().filter(|id| *id > protocol.database() && talks(world, *id, protocol.balancer_of(*id)));
+    let users = world.ids().filter(|id| *id > protocol.database() && can_talk(world, *id, protocol.balancer_of(*id)));
     // One item per connected group of users, so a balancer can appear several times.
     let reached_balancers: Vec<NodeId> = users.map(|id| protocol.balancer_of(id)).collect();
     if reached_balancers.is_empty() {
@@ -31,10 +31,10 @@ pub fn outlook(world: &Site, lang: Lang) -> String {
             balancer_at(world, *balancer).is_none_or(|balancer| !balancer.backends[id.index()].drained)
         };
         if slot.lie == HONEST
-            && reached_balancers.iter().any(|balancer| is_undrained(balancer) && talks(world, *balancer, id))
+            && reached_balancers.iter().any(|balancer| is_undrained(balancer) && can_talk(world, *balancer, id))
         {
             serving += 1;
-            with_database += u64::from(talks(world, id, protocol.database()));
+            with_database += u64::from(can_talk(world, id, protocol.database()));
             slow += u64::from(slot.slow > Micros::ZERO);
         } else {
             let has_no_checks = |balancer: &NodeId| {

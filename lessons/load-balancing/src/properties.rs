@@ -20,7 +20,7 @@ use engine::i18n::{Text, text};
 use engine::sim::World;
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{Setting, given, noted, remember, seen};
+use kit::{Setting, event_monitor, given, noted, stateful_monitor};
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -102,16 +102,16 @@ fn policy_properties(window: u32) -> Vec<Watch<Balancing>> {
         Watch::always("one-outcome", Text::new("One outcome per request", "每个请求只有一个结果"), Text::new(
             "A request ends at most once. At a user without faults, it ends within 3.5 s.",
             "请求至多结束一次；只要用户没有故障，请求就在 3.5 秒内结束。",
-        ), remember(users::one_outcome)),
+        ), stateful_monitor(users::one_outcome)),
         Watch::always("ejected-unused", Text::new("Removed servers get nothing", "移出的服务器不接收请求"), Text::new(
             "A drained server gets no request. Outside panic mode, neither does a server that is marked down or ejected.",
             "排空的服务器不接收请求；除恐慌模式外，下线或被摘除的服务器也不接收请求。",
         ), sometimes(routing::ejected_unused)).unless(breach(routing::balancer_restarted))
-        .regardless(remember(routing::drain_forgotten)),
+        .regardless(stateful_monitor(routing::drain_forgotten)),
         Watch::always("fair", Text::new("Round robin is exact", "轮询严格按权重分配"), Text::new(
             "With unchanged candidates and no slow start, round robin gives a server of weight w exactly w requests in every round.",
             "候选服务器不变且没有慢启动时，轮询每轮恰好给权重为 w 的服务器 w 个请求。",
-        ), remember(routing::fair)).unless(breach(routing::balancer_restarted)),
+        ), stateful_monitor(routing::fair)).unless(breach(routing::balancer_restarted)),
         Watch::always("share-bounded", Text::new("No herding", "请求不扎堆"), Text::new(
             "Among several candidates of equal weight, least connections and two choices never pick one that holds six or more open requests and over half of the total.",
             "有多台等权重的候选服务器时，若某台的未完成请求达到六个且超过总数的一半，最少连接和随机二选一都不会选中它。",
@@ -132,7 +132,7 @@ fn turns_property() -> Watch<Balancing> {
     Watch::always("turns-kept", Text::new("No server loses its turn", "轮次不会丢失"), Text::new(
         "Round robin keeps all servers that have always been candidates of weight 1 within one request of each other.",
         "对于一直是候选且权重为 1 的服务器，轮询分给它们的请求数至多相差一个。",
-    ), remember(routing::turns_kept)).unless(breach(routing::restart_or_slow_start))
+    ), stateful_monitor(routing::turns_kept)).unless(breach(routing::restart_or_slow_start))
 }
 
 fn health_check_properties() -> [Watch<Balancing>; 8] {
@@ -141,7 +141,7 @@ fn health_check_properties() -> [Watch<Balancing>; 8] {
             id,
             name,
             claim.clone(),
-            seen::<Balancing>(claim, move |_, records| noted(records, |_, note| is(note))),
+            event_monitor::<Balancing>(claim, move |_, records| noted(records, |_, note| is(note))),
         )
     };
     [
@@ -171,10 +171,10 @@ fn health_check_properties() -> [Watch<Balancing>; 8] {
                 "With the passive check on, five failures in a row stop requests to a server for a whole ejection period, unless the cap or panic mode applies.",
                 "开启被动检查时，连续失败五次的服务器在整个摘除期内不接收请求，除非已达摘除上限或处于恐慌模式。",
             ),
-            remember(routing::errors_bounded),
+            stateful_monitor(routing::errors_bounded),
         )
         .unless(breach(routing::restart_or_manual_readmission))
-        .regardless(remember(routing::ejection_cut_short)),
+        .regardless(stateful_monitor(routing::ejection_cut_short)),
         Watch::always(
             "no-flood",
             Text::new("A returning server is spared", "恢复的服务器不被压垮"),
@@ -182,7 +182,7 @@ fn health_check_properties() -> [Watch<Balancing>; 8] {
                 "With unchanged candidates, round robin sends a returning server at most three requests more than its slow-start weight allows.",
                 "候选服务器不变时，轮询发给刚恢复的服务器的请求，至多比慢启动权重允许的多三个。",
             ),
-            remember(routing::no_flood),
+            stateful_monitor(routing::no_flood),
         )
         .unless(breach(routing::balancer_restarted)),
         event(

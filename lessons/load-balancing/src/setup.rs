@@ -76,6 +76,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "pick", search_settings: ["nodes" = 3, "rate" = 8, "cold" = 1, "fall" = 1] {
         line "usable" => { role: Needed, if_left_out: Variant::NoFilter }

@@ -14,7 +14,7 @@ use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
-use kit::{ask, inputs, is_well};
+use kit::{ask, inputs, runs_at_full_speed};
 
 const S1: NodeId = NodeId(0);
 /// The server that fails every request at once.
@@ -61,7 +61,7 @@ fn instruct(world: &Site, instruction: Ask) -> Option<Input> {
         Ask::Passive(it.settings.passive),
         Ask::Weight(S1, it.backends[0].weight as u8),
     ];
-    (is_well(world, id) && !current.contains(&instruction)).then(|| ask(id, &instruction))
+    (runs_at_full_speed(world, id) && !current.contains(&instruction)).then(|| ask(id, &instruction))
 }
 
 /// The first balancer. Nodes are numbered in this order: servers, balancers, the database, users.

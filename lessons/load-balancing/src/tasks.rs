@@ -10,7 +10,7 @@ use crate::protocol::{Backend, Balancer, Balancing, Note, Outcome, Policy, RECEN
 use engine::checks::Monitor;
 use engine::sim::Micros;
 use kit::session::{Refutation, Task};
-use kit::{Memory, Setting, checklist, given, is_down, is_well, mistake, noted, notes, task, when};
+use kit::{Memory, Setting, checklist, given, is_down, mistake, noted, notes, runs_at_full_speed, task, when};
 
 const USUAL: &[Setting] = given!["mode" = "health", "variant" = "none", "nodes" = 6, "rate" = 24, "work_ms" = 150];
 const PROBES_ONLY: &[Setting] = given![USUAL; "policy" = "least", "passive" = "off", "latency_ms" = 2];
@@ -128,7 +128,7 @@ fn has_round_robin_traffic(world: &Site) -> bool {
     // The users' ids follow that of the database.
     let mut users = world.ids().filter(|id| *id > world.protocol().database());
     balancer(world).is_some_and(|state| state.settings.policy == Policy::RoundRobin)
-        && users.all(|id| is_well(world, id))
+        && users.all(|id| runs_at_full_speed(world, id))
 }
 
 fn is_down_and_idle(server: &Backend) -> bool {
@@ -141,7 +141,7 @@ fn losses(server: &Backend) -> u32 {
 }
 
 fn are_candidates_healthy(world: &Site) -> bool {
-    balancer(world).is_some_and(|state| state.seats.iter().all(|seat| is_well(world, seat.id)))
+    balancer(world).is_some_and(|state| state.seats.iter().all(|seat| runs_at_full_speed(world, seat.id)))
 }
 
 fn marked_down(world: &Site) -> usize {
@@ -175,7 +175,7 @@ impl Memory<Balancing> for Shielded {
         for it in &balancer.backends {
             if it.drained || !has_round_robin_traffic {
                 self.0 |= 1 << it.id.0;
-            } else if it.up && is_well(world, it.id) {
+            } else if it.up && runs_at_full_speed(world, it.id) {
                 self.0 &= !(1 << it.id.0);
             }
         }

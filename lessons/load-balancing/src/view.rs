@@ -13,7 +13,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, Micros, NodeId};
 use kit::scene::{Chart, NodeKind, Pictogram, Tint, Zone, decimal};
 use kit::session::{Lesson, NodeFacts, Params, Past, Picture, Sampling, ViewRow};
-use kit::{arc, memory_row, number};
+use kit::{count_as_u32, memory_row, timer_arc};
 
 /// The colour of the balancer and of load.
 pub const LOAD: Tint = Tint(5);
@@ -110,7 +110,7 @@ pub fn facts(world: &Site, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         _ if id == protocol.database() => (DATA, String::new()),
         _ => (Tint::NEUTRAL, String::new()),
     };
-    let ejection = protocol.balancer_ids().find_map(|at| arc(world.slot(at)?, &Timer::Ejection(id)));
+    let ejection = protocol.balancer_ids().find_map(|at| timer_arc(world.slot(at)?, &Timer::Ejection(id)));
     facts.tint(tint).role(role).timer(ejection).inspect(|| variables(world, id, lang));
     for fact in plates::facts(world, id, lang) {
         facts.show(fact);
@@ -139,15 +139,15 @@ fn variables(world: &Site, id: NodeId, lang: Lang) -> Vec<ViewRow> {
     let (open, failed) = (lang.pick("open requests", "未完成请求"), lang.pick("failures", "失败"));
     let mut rows = match world.node(id) {
         None | Some(Node::Database) => Vec::new(),
-        Some(Node::Server(it)) => vec![count(lang.pick("queue length", "队列长度"), number(it.queue.len()))],
+        Some(Node::Server(it)) => vec![count(lang.pick("queue length", "队列长度"), count_as_u32(it.queue.len()))],
         Some(Node::User(it)) => vec![
-            count(open, number(it.open.len())),
+            count(open, count_as_u32(it.open.len())),
             count(lang.pick("successes", "成功"), it.ended - it.failed),
             count(failed, it.failed),
         ],
         Some(Node::Balancer(it)) => vec![
             memory_row(lang.pick("policy", "策略"), policy_name(it.settings.policy).get(lang)),
-            count(lang.pick("usable servers", "可用服务器"), number(it.count(Backend::is_usable))),
+            count(lang.pick("usable servers", "可用服务器"), count_as_u32(it.count(Backend::is_usable))),
         ],
     };
     if let Some(it) = backend(world, id) {

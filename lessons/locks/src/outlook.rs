@@ -9,7 +9,7 @@ use crate::protocol::{Locks, Mode, Worker};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// A lease allows for clocks whose rates differ by this much.
 const ALLOWANCE_PPM: i32 = 10_000;
@@ -17,14 +17,14 @@ const REDLOCK_SERVERS: usize = 5;
 
 fn reachable_servers(world: &World<Locks>, id: NodeId) -> usize {
     let servers = world.protocol().server_ids();
-    servers.filter(|server| talks(world, id, *server)).count()
+    servers.filter(|server| can_talk(world, id, *server)).count()
 }
 
 /// Two sentences: the most serious threat to the lock, if any, and how many workers can finish a job.
 pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
     let (locks, is_redlock) = (world.protocol(), world.protocol().mode == Mode::Redlock);
     let can_work =
-        |id: &NodeId| reachable_servers(world, *id) >= locks.majority() && talks(world, *id, locks.storage());
+        |id: &NodeId| reachable_servers(world, *id) >= locks.majority() && can_talk(world, *id, locks.storage());
     let jobs = match (locks.worker_ids().filter(can_work).count(), locks.workers) {
         _ if !is_awake(world, locks.storage()) => say!(lang, "No job can finish without S.", "没有 S，作业无法完成。"),
         (0, _) => say!(lang, "No new job can finish.", "新的作业无法完成。"),
@@ -112,10 +112,10 @@ fn lease_threat(world: &World<Locks>, lang: Lang) -> Option<(NodeId, String)> {
         ));
     }
     // The first holder or waiter whose renewals cannot reach K.
-    let index = entries.iter().position(|entry| !hears(world, entry.owner.worker, service))?;
+    let index = entries.iter().position(|entry| !can_deliver(world, entry.owner.worker, service))?;
     let (id, is_queue) = (entries[index].owner.worker, locks.mode == Mode::Queue);
     let is_successor = |other: &NodeId| {
-        talks(world, *other, service)
+        can_talk(world, *other, service)
             && match entries.get(1) {
                 Some(next) => next.owner.worker == *other,
                 None => worker(world, *other).is_some_and(Worker::waits),
@@ -174,7 +174,7 @@ pub fn side(world: &World<Locks>, nodes: &[NodeId], lang: Lang) -> Option<String
     let locks = world.protocol();
     let here = locks.worker_ids().filter(|id| nodes.contains(id) && is_awake(world, *id));
     let (count, reaches_storage) =
-        here.map(|id| (reachable_servers(world, id), talks(world, id, locks.storage()))).max()?;
+        here.map(|id| (reachable_servers(world, id), can_talk(world, id, locks.storage()))).max()?;
     Some(match (count >= locks.majority(), reaches_storage) {
         (false, _) if locks.mode == Mode::Redlock => say!(lang, "{count} of 5: no majority", "{count}/5 台：未过半"),
         (false, _) => say!(lang, "cannot get the lock", "拿不到锁"),

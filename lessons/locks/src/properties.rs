@@ -14,7 +14,7 @@ use engine::i18n::Text;
 use engine::sim::{Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{given, remember};
+use kit::{given, stateful_monitor};
 use monitors::{
     Freed, Served, exclusion, herd, late_write, lost_update, missing_update, out_of_turn, reissued_token, split_vote,
     stale_access, timing_breach, two_believe,
@@ -94,21 +94,21 @@ fn safety() -> Vec<Watch<Locks>> {
         Watch::always("no-stale-access", Text::new("Old tokens are refused", "旧令牌被拒绝"), Text::new(
             "The storage accepts no token after it has accepted a higher one.",
             "存储接受较大的令牌之后，不再接受较小的令牌。",
-        ), remember(stale_access)),
+        ), stateful_monitor(stale_access)),
         Watch::always("no-lost-update", Text::new("No lost update", "更新不丢失"), Text::new(
             "Every accepted write raises the value by one.",
             "每次被接受的写入都使数值加一。",
-        ), remember(missing_update)).regardless(remember(monitors::value_not_rising)),
+        ), stateful_monitor(missing_update)).regardless(stateful_monitor(monitors::value_not_rising)),
         Watch::always("one-holder", Text::new("One holder, rising tokens", "持有者唯一，令牌递增"), Text::new(
             "The service records at most one holder. Its tokens rise, even across a crash.",
             "锁服务至多记录一个持有者。即使发生崩溃，令牌也严格递增。",
-        ), remember(reissued_token)),
+        ), stateful_monitor(reissued_token)),
         Watch::always("exclusion", Text::new("Exclusion, if timing holds", "时间假设成立时互斥"), Text::new(
             "No two holders count their leases as valid at once. The claim ends after drift above 0.5 % or a forced \
              expiry. For Redlock, it also ends after a server's clock jump or early restart.",
             "不会有两个持有者同时认为租约有效。漂移超过 0.5% 或租约被强制到期后，不再作此保证；\
              Redlock 服务器时钟跳变或过早重启后也是如此。",
-        ), remember(exclusion)).unless(stateless(timing_breach)).regardless(stateless(two_believe)),
+        ), stateful_monitor(exclusion)).unless(stateless(timing_breach)).regardless(stateless(two_believe)),
         Watch::always("in-turn", Text::new("In turn", "按序持锁"), Text::new(
             "A worker takes the lock only when no lower entry is left in the queue.",
             "只有队列中不再有更小的条目时，工作节点才会持锁。",

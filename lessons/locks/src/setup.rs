@@ -66,6 +66,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "fence", search_settings: ["ttl_ms" = 1_000, "check" = "off"] {
         line "equal" => { role: Wrong, if_included: Variant::RefusesEqual }

@@ -6,7 +6,7 @@
 /// Decides a question by the first note that matches one of the patterns.
 macro_rules! by_note {
     ($($pattern:pat => $option:expr),+) => {
-        |_, records| kit::told(records, |_, note| match note { $($pattern => Some($option),)+ _ => None })
+        |_, records| kit::find_in_notes(records, |_, note| match note { $($pattern => Some($option),)+ _ => None })
     };
 }
 
@@ -22,7 +22,7 @@ use engine::sim::{Input, Micros, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Lesson, Outlook, Params, Seen, Teaching};
-use kit::{ask, each_asks, is_well};
+use kit::{ask, each_asks, runs_at_full_speed};
 
 type Script = kit::session::story::Script<Locks>;
 type Card = kit::session::story::Card<Locks>;
@@ -41,7 +41,7 @@ impl Teaching for This {
 
 /// Starts a job while fewer than `wanted` healthy workers are busy. Workers ask one by one, so their order is fixed.
 fn start_job(world: &World<Locks>, wanted: usize, request: Request) -> Option<Input> {
-    let healthy = |is: fn(&Worker) -> bool| workers(world, is).filter(|id| is_well(world, *id));
+    let healthy = |is: fn(&Worker) -> bool| workers(world, is).filter(|id| runs_at_full_speed(world, *id));
     let is_due = healthy(|node| node.phase != Phase::Idle).count() < wanted
         && healthy(|node| node.phase == Phase::Asking).count() == 0;
     let id = healthy(|node| node.phase == Phase::Idle).next()?;

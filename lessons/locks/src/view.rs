@@ -14,7 +14,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, Slot, World};
 use kit::scene::{Column, NodeKind, NodeTable, Pictogram, SceneSet, Shape, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
-use kit::{arc, disk_row, joined, memory_row, row_if};
+use kit::{disk_row, joined, memory_row, row_if, timer_arc};
 
 const COLUMNS: &[Column] = &[Column::fact("key", ("key", "键"))];
 
@@ -76,7 +76,7 @@ pub fn tag(token: Token) -> String {
 pub fn facts(world: &World<Locks>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
     let Some(slot) = world.slot(id) else { return };
     if let Some(node) = worker(world, id) {
-        facts.tint(colour(world, id)).crowned(believes(world, id)).timer(arc(slot, &Timer::Ends));
+        facts.tint(colour(world, id)).crowned(believes(world, id)).timer(timer_arc(slot, &Timer::Ends));
         facts.role(match node.holds() {
             true if is_backed(world, id) => lang.pick("holder", "持有者"),
             true => lang.pick("false holder", "误认持锁"),
@@ -85,13 +85,13 @@ pub fn facts(world: &World<Locks>, id: NodeId, lang: Lang, facts: &mut NodeFacts
         });
     } else if let Some(owner) = owner(world, id) {
         // A lock server that has granted the lock takes the holder's colour.
-        facts.shape(Shape::Hexagon).tint(colour(world, owner.worker)).timer(arc(slot, &Timer::Key));
+        facts.shape(Shape::Hexagon).tint(colour(world, owner.worker)).timer(timer_arc(slot, &Timer::Key));
         if world.protocol().mode == Mode::Redlock {
             facts.role(lang.pick("granted", "已授予"));
         }
     } else {
         // A free lock server, the storage, or a crashed worker.
-        facts.shape(Shape::Square).timer(arc(slot, &Timer::Delay));
+        facts.shape(Shape::Square).timer(timer_arc(slot, &Timer::Delay));
     }
     for fact in plates::facts(world, id, slot, lang) {
         facts.show(fact);

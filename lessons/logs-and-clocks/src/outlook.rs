@@ -7,7 +7,7 @@ use crate::protocol::{Clocks, Order, Variant, span_us};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{hears, is_awake};
+use kit::{can_deliver, is_awake};
 
 pub fn outlook(world: &World<Clocks>, lang: Lang) -> Outlook {
     let (clocks, collector) = (world.protocol(), world.protocol().collector());
@@ -18,7 +18,7 @@ pub fn outlook(world: &World<Clocks>, lang: Lang) -> Outlook {
         (!names.is_empty()).then(|| names.join(lang.pick(", ", "、")))
     };
     let open_routes: usize =
-        clocks.bank_ids().map(|a| clocks.bank_ids().filter(|b| a != *b && hears(world, a, *b)).count()).sum();
+        clocks.bank_ids().map(|a| clocks.bank_ids().filter(|b| a != *b && can_deliver(world, a, *b)).count()).sum();
     let all_routes = usize::from(clocks.banks * (clocks.banks - 1));
     let mut sentence = match open_routes {
         0 => say!(lang, "No payment can get through. ", "任何付款都无法送达。"),
@@ -35,9 +35,9 @@ pub fn outlook(world: &World<Clocks>, lang: Lang) -> Outlook {
         if clocks.backs_up { lang.pick(", nor finish a new snapshot", "，也无法完成新的快照") } else { "" };
     sentence += &if !is_awake(world, collector) {
         say!(lang, "L cannot collect entries{snapshot_clause} now.", "L 现在无法收集条目{snapshot_clause}。")
-    } else if let Some(who) = banks_where(&|id| !hears(world, id, collector)) {
+    } else if let Some(who) = banks_where(&|id| !can_deliver(world, id, collector)) {
         say!(lang, "L cannot get entries from {who}{snapshot_clause}.", "L 收不到 {who} 的条目{snapshot_clause}。")
-    } else if let Some(who) = banks_where(&|id| !hears(world, collector, id)) {
+    } else if let Some(who) = banks_where(&|id| !can_deliver(world, collector, id)) {
         say!(lang, "L cannot confirm entries to {who}{snapshot_clause}.", "L 无法向 {who} 确认条目{snapshot_clause}。")
     } else if let Some(who) = banks_where(&|id| last_number(collector, id) > last_number(id, id)) {
         say!(

@@ -19,7 +19,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Power, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{Setting, flight_scan, given, noted, notes, progress, remember, told};
+use kit::{Setting, find_in_notes, flight_scan, given, noted, notes, progress_monitor, stateful_monitor};
 
 /// Copying an entry counts as this many times the work of reading one.
 const COPY_COST: usize = 4;
@@ -101,24 +101,24 @@ fn every_property() -> Vec<Watch<Clocks>> {
         Watch::always("causes-first", Text::new("Causes have smaller Lamport times", "原因的 Lamport 时间更小"), Text::new(
             "Every event has a greater Lamport time than the event before it at its bank, and than the payment that it received.",
             "每个事件的 Lamport 时间，都大于同一银行的上一个事件，也大于它所收到的付款。",
-        ), WhileIntact::entries(remember(claims::causes_first))).unless(remember(claims::lost_cause))
-            .with_goal(remember(claims::causes_first))
-            .regardless(remember(claims::time_falls::<LAMPORT>)),
+        ), WhileIntact::entries(stateful_monitor(claims::causes_first))).unless(stateful_monitor(claims::lost_cause))
+            .with_goal(stateful_monitor(claims::causes_first))
+            .regardless(stateful_monitor(claims::time_falls::<LAMPORT>)),
         Watch::always("vector-exact", Text::new("Vectors are exact", "向量准确"), Text::new(
             "The vector of an event counts exactly those events that could have influenced it.",
             "事件的向量所计的，恰好是所有可能影响过它的事件。",
-        ), WhileIntact::logs(remember(claims::vector_exact))).unless(remember(claims::lost_cause))
-            .with_goal(remember(claims::vector_exact)),
+        ), WhileIntact::logs(stateful_monitor(claims::vector_exact))).unless(stateful_monitor(claims::lost_cause))
+            .with_goal(stateful_monitor(claims::vector_exact)),
         Watch::always("hybrid-first", Text::new("Causes have smaller hybrid times", "原因的混合时间更小"), Text::new(
             "Every event has a greater hybrid time than the event before it at its bank, and than the payment that it received.",
             "每个事件的混合时间，都大于同一银行的上一个事件，也大于它所收到的付款。",
-        ), WhileIntact::entries(remember(claims::hybrid_first))).unless(remember(claims::lost_cause))
-            .with_goal(remember(claims::hybrid_first))
-            .regardless(remember(claims::time_falls::<HYBRID>)),
+        ), WhileIntact::entries(stateful_monitor(claims::hybrid_first))).unless(stateful_monitor(claims::lost_cause))
+            .with_goal(stateful_monitor(claims::hybrid_first))
+            .regardless(stateful_monitor(claims::time_falls::<HYBRID>)),
         Watch::always("near", Text::new("Hybrid times stay near the clock", "混合时间接近时钟"), Text::new(
             "No hybrid time is further ahead than the bound of the latest time that the bank's own clock has shown.",
             "混合时间超前于银行自己的时钟曾显示的最晚时间，不会超过上限。",
-        ), remember(claims::beyond_bound_despite_losses)).with_goal(sometimes(claims::beyond_bound)),
+        ), stateful_monitor(claims::beyond_bound_despite_losses)).with_goal(sometimes(claims::beyond_bound)),
         Watch::always("conserved", Text::new("Money is conserved", "总额守恒"), Text::new(
             "Each receipt matches one payment, so the balances and the unreceived payments add up to the initial total.",
             "每笔收款都对应一笔付款，因此余额与尚未收到的付款之和等于初始总额。",
@@ -126,12 +126,12 @@ fn every_property() -> Vec<Watch<Clocks>> {
         Watch::always("cut-consistent", Text::new("Snapshots are consistent", "快照是一致的"), Text::new(
             "A completed snapshot includes the payment for every receipt in it.",
             "在完成的快照中，每条收款都有对应的付款。",
-        ), remember(claims::cut_consistent)).unless(remember(claims::was_wiped)),
+        ), stateful_monitor(claims::cut_consistent)).unless(stateful_monitor(claims::was_wiped)),
         Watch::always("money", Text::new("Snapshots conserve money", "快照中的总金额不变"), Text::new(
             "In a completed snapshot, the balances and the money in transit add up to the initial total.",
             "在完成的快照中，余额与在途金额之和等于初始总额。",
-        ), WhileIntact::entries(remember(claims::money))).unless(remember(claims::was_wiped))
-            .with_goal(remember(claims::money)),
+        ), WhileIntact::entries(stateful_monitor(claims::money))).unless(stateful_monitor(claims::was_wiped))
+            .with_goal(stateful_monitor(claims::money)),
         Watch::sometimes("effect-first", Text::new("Effect before cause", "结果早于原因"), Text::new(
             "By the clocks, a bank is paid before the other bank pays.",
             "按时钟的时间，一家银行先收到付款，另一家后付款。",
@@ -155,10 +155,10 @@ fn every_property() -> Vec<Watch<Clocks>> {
         Watch::eventually("complete", Text::new("The log is complete", "日志完整"), Text::new(
             "After the last fault, the collector gets every entry of every bank.",
             "最后一次故障之后，收集器会得到每家银行的每一个日志条目。",
-        ), claims::UntilLoss(Default::default(), progress(|world, _| is_complete(world).then(|| Text::new(
+        ), claims::UntilLoss(Default::default(), progress_monitor(|world, _| is_complete(world).then(|| Text::new(
             "The collector has every entry.",
             "收集器已有全部日志。",
-        ))))).unless(remember(claims::lost_entries)),
+        ))))).unless(stateful_monitor(claims::lost_entries)),
     ]
 }
 
@@ -255,7 +255,7 @@ fn ahead(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
 }
 
 fn refused(_: &World<Clocks>, records: &[Record<Clocks>]) -> Option<Text> {
-    told(records, |bank, note| match note {
+    find_in_notes(records, |bank, note| match note {
         Note::Refused { by, .. } => Some(text!("B{bank} refuses a payment of B{by}.", "B{bank} 拒绝了 B{by} 的付款。")),
         _ => None,
     })

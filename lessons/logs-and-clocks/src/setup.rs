@@ -74,6 +74,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "count" {
         line "payments" => { role: Wrong, if_included: Variant::PaymentsOnly }

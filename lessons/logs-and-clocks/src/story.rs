@@ -19,7 +19,7 @@ use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Lesson, Outlook, Params, Prediction, Seen, Teaching};
-use kit::{Question, ask, is_well, sent};
+use kit::{Question, ask, runs_at_full_speed, sent};
 
 type Script = kit::session::story::Script<Clocks>;
 type Card = kit::session::story::Card<Clocks>;
@@ -250,5 +250,5 @@ fn next_vector(world: &World<Clocks>, records: &[Record<Clocks>]) -> Option<usiz
 fn loses_nothing(world: &World<Clocks>) -> bool {
     let network = world.network();
     let works = |from, to| from == to || (network.cut(from, to).is_none() && network.settings(from, to).loss_ppm == 0);
-    world.ids().all(|from| is_well(world, from) && world.ids().all(|to| works(from, to)))
+    world.ids().all(|from| runs_at_full_speed(world, from) && world.ids().all(|to| works(from, to)))
 }

@@ -13,7 +13,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, World};
 use kit::scene::{NodeKind, Pictogram, Subject, Zone};
 use kit::session::{Backdrop, Params, Picture};
-use kit::{key_of, number};
+use kit::{count_as_u32, key_of};
 
 impl Picture for ClocksLesson {
     type Memo = ();
@@ -40,7 +40,7 @@ impl Picture for ClocksLesson {
     }
     fn side(world: &World<Clocks>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         let (clocks, collector) = (world.protocol(), world.protocol().collector());
-        let heard = clocks.bank_ids().filter(|id| kit::hears(world, *id, collector));
+        let heard = clocks.bank_ids().filter(|id| kit::can_deliver(world, *id, collector));
         let (n, all) = (heard.count(), clocks.banks);
         Some(match nodes.contains(&collector) {
             true => say!(lang, "L hears {n} of {all} banks", "L 收到 {n}/{all} 家"),
@@ -49,8 +49,9 @@ impl Picture for ClocksLesson {
     }
     fn backdrop_key(world: &World<Clocks>) -> u64 {
         // The key must change with the table. A log only grows or is wiped, so its length and last entry identify it.
-        let shown = collected(world)
-            .map(|disk| (number(disk.log.len()), disk.log.last(), disk.order, disk.line, &disk.cut, disk.compared));
+        let shown = collected(world).map(|disk| {
+            (count_as_u32(disk.log.len()), disk.log.last(), disk.order, disk.line, &disk.cut, disk.compared)
+        });
         key_of(&shown)
     }
     fn backdrop(world: &World<Clocks>, (): &mut (), lang: Lang) -> Backdrop {

@@ -12,7 +12,7 @@ use engine::i18n::{Text, say, text};
 use engine::sim::{Micros, NodeId, Random, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{PropertyRow, ask, both, given, property, settles, wiped};
+use kit::{PropertyRow, ask, bilingual, given, property, settles, wiped};
 
 #[rustfmt::skip]
 const RESULT: PropertyRow = ("result", Kind::Always, Text::new("Final files are right", "最终文件正确"), Text::new(
@@ -66,7 +66,7 @@ impl Claims for This {
 fn wrong_file(world: &World<MapReduce>, _: Step) -> Option<Text> {
     let (reduce, wrong) = (0..REDUCES).find_map(|reduce| Some((reduce, wrong_lines(world, reduce)?)))?;
     let is_random = world.protocol().variants.has(Variant::RandomSplit);
-    Some(both(|lang| {
+    Some(bilingual(|lang| {
         let (found, right) = (lines(&wrong, lang), counts(right_counts(), lang));
         match is_random {
             true => say!(

@@ -14,7 +14,7 @@ use engine::sim::{Input, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Lesson, Outlook, Params, Seen, Teaching};
-use kit::{ask, is_awake, talks};
+use kit::{ask, can_talk, is_awake};
 
 type Script = kit::session::story::Script<MapReduce>;
 type Card = kit::session::story::Card<MapReduce>;
@@ -24,8 +24,9 @@ impl Teaching for This {
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn outlook(world: &World<MapReduce>, lang: Lang) -> Option<Outlook> {
-        let (all, reach) =
-            (world.protocol().workers, |to| world.protocol().worker_ids().filter(|id| talks(world, *id, to)).count());
+        let (all, reach) = (world.protocol().workers, |to| {
+            world.protocol().worker_ids().filter(|id| can_talk(world, *id, to)).count()
+        });
         let sentence = match reach(COORDINATOR) {
             _ if has_ended(world) => {
                 say!(lang, "The job has ended, so no task will be repeated.", "作业已经结束，不会再有任务重做。")

@@ -13,7 +13,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Column, Dot, Fact, Form, NodeKind, NodeTable, Pictogram, Piece, Spot, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
-use kit::{disk_row, talks};
+use kit::{can_talk, disk_row};
 
 const COLUMNS: &[Column] = &[
     Column::fact("task", ("task", "任务")),
@@ -71,7 +71,7 @@ impl Picture for MapReduceLesson {
     }
     fn side(world: &World<MapReduce>, nodes: &[NodeId], lang: Lang) -> Option<String> {
         let worker = nodes.iter().find(|id| is_worker(**id))?;
-        Some(match talks(world, *worker, COORDINATOR) {
+        Some(match can_talk(world, *worker, COORDINATOR) {
             true => say!(lang, "gets tasks", "能领到任务"),
             false => say!(lang, "gets no tasks", "领不到任务"),
         })

@@ -13,7 +13,9 @@ use engine::i18n::{Text, text};
 use engine::sim::{NodeId, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Params, Service};
-use kit::{PropertyRow, add_once, data_loss, given, is_down, notes, property, remember, settles, told};
+use kit::{
+    PropertyRow, add_once, data_loss, find_in_notes, given, is_down, notes, property, settles, stateful_monitor,
+};
 
 #[rustfmt::skip]
 const KEPT: PropertyRow = ("kept", Kind::Always, Text::new("Records are kept", "记录不会丢失"), Text::new(
@@ -51,9 +53,9 @@ impl Claims for This {
             "没有记录在等待，DB 已应用日志中的每条记录。",
         );
         vec![
-            property(KEPT, remember(lost_record)),
-            property(STORED_ONCE, remember(stored_twice)),
-            property(APPLIED_ONCE, remember(applied_twice)),
+            property(KEPT, stateful_monitor(lost_record)),
+            property(STORED_ONCE, stateful_monitor(stored_twice)),
+            property(APPLIED_ONCE, stateful_monitor(applied_twice)),
             property(NO_GAP, sometimes(gap)),
             property(ANSWERED, settles(settled, is_settled)).while_true(is_log_applied),
         ]
@@ -173,7 +175,7 @@ impl SequenceNumbers {
 
 fn stored_twice(numbers: &mut SequenceNumbers, world: &World, step: Step) -> Option<Text> {
     numbers.observe(step);
-    told(step, |broker, note| match *note {
+    find_in_notes(step, |broker, note| match *note {
         Note::Appended { number, .. } if occurrences(world, broker, number) > numbers.records_with(number) => {
             Some(text!("m{number} is in the log of B{} twice.", "m{number} 在 B{} 的日志里出现了两次。", broker.0 + 1))
         }
@@ -184,7 +186,7 @@ fn stored_twice(numbers: &mut SequenceNumbers, world: &World, step: Step) -> Opt
 fn applied_twice(numbers: &mut SequenceNumbers, world: &World, step: Step) -> Option<Text> {
     numbers.observe(step);
     let effects = |number| database(world).applied.iter().filter(|other| **other == number).count();
-    told(step, |_, note| match *note {
+    find_in_notes(step, |_, note| match *note {
         Note::Applied { number, .. } if effects(number) > numbers.records_with(number) => {
             Some(text!("DB has applied m{number} twice.", "DB 把 m{number} 应用了两次。"))
         }
@@ -193,7 +195,7 @@ fn applied_twice(numbers: &mut SequenceNumbers, world: &World, step: Step) -> Op
 }
 
 fn gap(_: &World, step: Step) -> Option<Text> {
-    told(step, |_, note| match *note {
+    find_in_notes(step, |_, note| match *note {
         Note::Applied { offset, previous_offset, .. } if offset > previous_offset + 1 => Some(text!(
             "DB has applied offset {offset}, but lacks offset {}.",
             "DB 应用了偏移量 {offset}，却缺少偏移量 {}。",

@@ -15,7 +15,7 @@ use engine::sim::{Input, NodeFault, NodeId, Power};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Teaching};
-use kit::{YES, ask, is_awake, is_down, noted, talks};
+use kit::{YES, ask, can_talk, is_awake, is_down, noted};
 
 type Script = kit::session::story::Script<MessageLog>;
 type Card = kit::session::story::Card<MessageLog>;
@@ -41,7 +41,7 @@ impl Teaching for This {
 fn leader_outlook(world: &World, leader: NodeId, lang: Lang) -> String {
     let protocol = world.protocol();
     let in_sync = view(world).in_sync;
-    let unreached = NodeSet::from_iter(in_sync.without(leader).ids().filter(|id| !talks(world, leader, *id)));
+    let unreached = NodeSet::from_iter(in_sync.without(leader).ids().filter(|id| !can_talk(world, leader, *id)));
     let name = broker(leader);
     if !is_awake(world, leader) {
         say!(
@@ -49,7 +49,7 @@ fn leader_outlook(world: &World, leader: NodeId, lang: Lang) -> String {
             "The leader {name} is not running, so new records have to wait.",
             "领导者 {name} 没有运行，新的记录只能等待。"
         )
-    } else if !talks(world, leader, protocol.producer()) {
+    } else if !can_talk(world, leader, protocol.producer()) {
         say!(lang, "P and the leader {name} cannot exchange messages.", "P 与领导者 {name} 无法互通消息。")
     } else if protocol.variants.has(Variant::AcksOne) {
         say!(

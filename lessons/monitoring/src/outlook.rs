@@ -6,12 +6,12 @@ use crate::view::plates::errors;
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId, World};
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// How many servers can exchange messages with a node.
 fn reached(world: &World<Monitoring>, by: NodeId) -> usize {
     let servers = world.protocol().server_ids();
-    servers.filter(|id| talks(world, by, *id)).count()
+    servers.filter(|id| can_talk(world, by, *id)).count()
 }
 
 pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
@@ -29,7 +29,7 @@ pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
     // Add the first fault among the servers that the users reach.
     sentence += &monitoring
         .server_ids()
-        .filter(|id| talks(world, users, *id))
+        .filter(|id| can_talk(world, users, *id))
         .find_map(|id| {
             Some(match world.slot(id)? {
                 _ if is_full(world, id) => say!(lang, ", but the disk of S{id} is full", "，但 S{id} 的磁盘已满"),
@@ -45,8 +45,8 @@ pub fn outlook(world: &World<Monitoring>, lang: Lang) -> Outlook {
             })
         })
         .unwrap_or_default();
-    let (checked, can_alert) = (reached(world, monitor), hears(world, monitor, monitoring.operator()));
-    let reaches_users = talks(world, monitor, users);
+    let (checked, can_alert) = (reached(world, monitor), can_deliver(world, monitor, monitoring.operator()));
+    let reaches_users = can_talk(world, monitor, users);
     let monitor_status = match reaches_users {
         _ if !is_awake(world, monitor) => {
             say!(lang, "is not running, so no alert can fire or end", "没有运行，无法发出或解除告警")
@@ -86,7 +86,7 @@ pub fn side(world: &World<Monitoring>, nodes: &[NodeId], lang: Lang) -> Option<S
         id if id == monitoring.monitor() => {
             say!(lang, "monitor checks {} of {all}", "监控器能检查 {}/{all} 台", reached(world, id))
         }
-        operator if hears(world, monitoring.monitor(), operator) => return None,
+        operator if can_deliver(world, monitoring.monitor(), operator) => return None,
         _ => say!(lang, "no alert can arrive", "收不到告警"),
     })
 }

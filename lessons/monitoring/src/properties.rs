@@ -21,7 +21,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{LinkSettings, Micros, Random, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{Setting, flight_scan, given, seen};
+use kit::{Setting, event_monitor, flight_scan, given};
 
 impl Claims for MonitoringLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -78,7 +78,7 @@ pub fn properties(monitoring: &Monitoring, link: LinkSettings) -> Vec<Watch<Moni
         let name = Text::new("An early warning", "提前预警");
         let text =
             Text::new("The monitor warns about a disk that still has room.", "磁盘尚有空间时，监控器就发出了预警。");
-        all.push(Watch::sometimes("predicted", name, text.clone(), seen(text, |world, _| warns_early(world))));
+        all.push(Watch::sometimes("predicted", name, text.clone(), event_monitor(text, |world, _| warns_early(world))));
     }
     if guard_delays(monitoring) || noise_delays(monitoring) {
         all.retain(|watch| watch.id != "foreseen");

@@ -71,6 +71,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "alert" {
         line "users" => { role: Needed, if_left_out: Variant::ServersOnly }

@@ -7,7 +7,7 @@ use crate::protocol::{Alert, FULL_PPM, HOUR, Monitoring, Note};
 use engine::checks::Monitor;
 use engine::sim::{Micros, NodeId, Record, What, World};
 use kit::session::{Refutation, Task};
-use kit::{Memory, checklist, is_well, mistake, noted, task, when_remembered};
+use kit::{Memory, checklist, mistake, noted, runs_at_full_speed, task, when_remembered};
 
 /// How many requests have to fail, and for how long all servers have to look healthy meanwhile.
 const FAILURES: u64 = 5;
@@ -26,7 +26,7 @@ pub fn tasks() -> Vec<Task<Monitoring>> {
             waits HEALTHY_FOR, since it.since.filter(|_| it.failures(world) >= FAILURES) => ("all this lasts", "以上持续成立");
         }),
         task!("unheard", settings: ["variant" = "none"], |world, _| {
-            is_well(world, world.protocol().monitor()) => ("the monitor runs, and is not paused or slow", "监控器在运行，没有暂停或变慢");
+            runs_at_full_speed(world, world.protocol().monitor()) => ("the monitor runs, and is not paused or slow", "监控器在运行，没有暂停或变慢");
             operator(world).is_some_and(|it| it.misses) => ("the operator has had no report for a second", "运维人员已有一秒没收到报告");
         }),
         task!("leak", settings: ["mode" = "budget", "variant" = "none", "slo" = 99], |_, step| {
@@ -119,7 +119,7 @@ impl Healthy {
 }
 
 fn looks_healthy(world: &World<Monitoring>) -> bool {
-    world.protocol().server_ids().all(|id| is_well(world, id)) && all_answer(world)
+    world.protocol().server_ids().all(|id| runs_at_full_speed(world, id)) && all_answer(world)
 }
 
 fn failed(world: &World<Monitoring>) -> u64 {

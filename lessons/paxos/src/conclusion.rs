@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::protocols::variants::Variants;
 use engine::sim::{NodeId, World};
 use kit::session::Aftermath;
-use kit::{is_awake, talks};
+use kit::{can_talk, is_awake};
 
 /// The state of a proposer that is still trying.
 struct Attempt {
@@ -145,7 +145,7 @@ fn best_attempt(world: &World<Paxos>, lang: Lang) -> Option<Attempt> {
     let is_trying =
         |id: &NodeId| is_awake(world, *id) && machine(*id).is_some_and(|it| it.proposer.phase != Phase::Idle);
     let reaches =
-        paxos.proposers().filter(is_trying).map(|id| (count_acceptors(paxos, &|other| talks(world, id, other)), id));
+        paxos.proposers().filter(is_trying).map(|id| (count_acceptors(paxos, &|other| can_talk(world, id, other)), id));
     let ((reach, id), (promises, votes)) = (reaches.max()?, quorums(paxos));
     let (who, need) = (name(paxos, id), promises.max(votes));
     let sentence = match reach >= need {

@@ -9,7 +9,7 @@ use crate::view::{name, names, value_words};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// How many acceptors pass a test.
 pub fn count_acceptors(paxos: &Paxos, passes: &dyn Fn(NodeId) -> bool) -> usize {
@@ -36,7 +36,7 @@ fn has_quorum(world: &World<Paxos>, id: NodeId) -> bool {
     let would_accept =
         |other| paxos.variants.has(Variant::LowerBallotObeyed) || machine(other).map(|it| it.promised) <= ballot;
     leads(world, id)
-        && count_acceptors(paxos, &|other| talks(world, id, other) && would_accept(other)) >= votes_needed(paxos)
+        && count_acceptors(paxos, &|other| can_talk(world, id, other) && would_accept(other)) >= votes_needed(paxos)
 }
 
 /// Names the leader if it has a quorum. Otherwise says which proposers could complete a ballot, and names a separate
@@ -44,7 +44,7 @@ fn has_quorum(world: &World<Paxos>, id: NodeId) -> bool {
 pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     let paxos = world.protocol();
     let (all, (promises, votes)) = (paxos.acceptors().count(), quorums(paxos));
-    let reach = |id| count_acceptors(paxos, &|other| talks(world, id, other));
+    let reach = |id| count_acceptors(paxos, &|other| can_talk(world, id, other));
     if paxos.mode == Mode::Multi
         && let Some(id) = paxos.proposers().find(|id| has_quorum(world, *id))
     {
@@ -54,7 +54,7 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
             "{leader} leads and reaches {count} of {all} acceptors, so it can get commands chosen.",
             "{leader} 是领导者，能联系上 {all} 个接受者中的 {count} 个，因此可以让命令被选定。"
         );
-        let apart: Vec<NodeId> = paxos.client_ids().filter(|client| !talks(world, *client, id)).collect();
+        let apart: Vec<NodeId> = paxos.client_ids().filter(|client| !can_talk(world, *client, id)).collect();
         if !apart.is_empty() {
             sentence += &say!(lang, " But {} cannot talk with it.", "但 {} 无法与它通信。", names(paxos, &apart, lang));
         }
@@ -96,8 +96,9 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
             }
         ),
     };
-    let hears_no_quorum =
-        |id: &NodeId| paxos.roles(*id) != Roles::ALL && count_acceptors(paxos, &|from| hears(world, from, *id)) < votes;
+    let hears_no_quorum = |id: &NodeId| {
+        paxos.roles(*id) != Roles::ALL && count_acceptors(paxos, &|from| can_deliver(world, from, *id)) < votes
+    };
     if !with_quorum.is_empty()
         && let Some(id) = paxos.learners().find(hears_no_quorum)
     {

@@ -17,7 +17,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Random, Record, What, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Params, Service};
-use kit::{flight_scan, progress, told};
+use kit::{find_in_notes, flight_scan, progress_monitor};
 
 impl Claims for PaxosLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -128,7 +128,7 @@ pub fn properties(mode: Mode) -> Vec<Watch<Paxos>> {
                 "When all faults have been repaired, requests are answered again.",
                 "所有故障都恢复之后，请求又会得到答复。",
             ),
-            progress(answered),
+            progress_monitor(answered),
         ),
     ];
     // Completing phase 1 for a single value does not make a proposer a leader.
@@ -137,7 +137,7 @@ pub fn properties(mode: Mode) -> Vec<Watch<Paxos>> {
 }
 
 fn leads(world: &World<Paxos>, records: &[Record<Paxos>]) -> Option<Text> {
-    told(records, |id, note| match note {
+    find_in_notes(records, |id, note| match note {
         Note::BecameLeader { ballot } => Some(text!(
             "{who} leads with ballot {ballot}.",
             "{who} 以编号 {ballot} 成为领导者。",
@@ -148,7 +148,7 @@ fn leads(world: &World<Paxos>, records: &[Record<Paxos>]) -> Option<Text> {
 }
 
 fn learned(world: &World<Paxos>, records: &[Record<Paxos>]) -> Option<Text> {
-    told(records, |id, note| match note {
+    find_in_notes(records, |id, note| match note {
         Note::Learned { instance, decree: value } => Some(text!(
             "{who} learned that {value} is chosen in instance {instance}.",
             "{who} 得知实例 {instance} 选定了 {value}。",

@@ -76,6 +76,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "promise", search_settings: ["mode" = "multi", "clients" = 2, "write_every_ms" = 100] {
         line "lower" => { role: Needed, if_left_out: Variant::LowerBallotObeyed }

@@ -16,13 +16,13 @@ use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Played;
 use kit::session::{Aftermath, Outlook, Seen, SeenMessage, Teaching};
-use kit::{noted, register, told};
+use kit::{find_in_notes, noted, register};
 
 type Script = kit::session::story::Script<Paxos>;
 type Card = kit::session::story::Card<Paxos>;
 pub type Step<'a> = &'a [Record<Paxos>];
 
-/// The index of "nobody", which `kit::named` puts before the nodes in a question's options.
+/// The index of "nobody", which `kit::node_options` puts before the nodes in a question's options.
 const NOBODY: usize = 0;
 
 impl Teaching for PaxosLesson {
@@ -74,7 +74,7 @@ fn prepares(_: &World<Paxos>, records: Step) -> bool {
 
 /// Whether a value is proposed, and if so, whether the proposer was bound to a reported value.
 fn proposed(records: Step) -> Option<bool> {
-    told(records, |_, note| match note {
+    find_in_notes(records, |_, note| match note {
         Note::Proposed { reported, .. } => Some(*reported),
         _ => None,
     })

@@ -23,7 +23,7 @@ use engine::sim::{InFlight, NodeId, World};
 use kit::register::client_rows;
 use kit::scene::{self, Cell, Column, Dot, NodeKind, NodeTable, Pictogram, Point, SceneSet, Tint, Zone};
 use kit::session::{Lesson, Logs, NodeFacts, Params, Picture, Place, ReadHistory, ViewRow};
-use kit::{NOBODY, arc, disk_row, joined, memory_row, placed, row};
+use kit::{NOBODY, disk_row, joined, memory_row, placed, row, timer_arc};
 
 /// How many cells of a sequence the stage shows: the last.
 const CELLS_MAX: usize = 5;
@@ -127,7 +127,7 @@ pub fn node(world: &World<Paxos>, id: NodeId, lang: Lang, facts: &mut NodeFacts)
     if !paxos.is_machine(id) {
         let client = node.and_then(|node| node.client());
         facts
-            .timer(arc(slot, &Timer::ClientRetry))
+            .timer(timer_arc(slot, &Timer::ClientRetry))
             .show(plates::wish(client, lang))
             .inspect(|| client_rows(disk.sequence, client, |id| name(paxos, id), lang));
         return;
@@ -142,7 +142,7 @@ pub fn node(world: &World<Paxos>, id: NodeId, lang: Lang, facts: &mut NodeFacts)
             .role(phase(world, id, machine, disk, lang))
             .tint(node_tint(machine))
             .crowned(paxos.mode == Mode::Multi && machine.proposer.phase == Phase::Two)
-            .timer(timer(paxos.mode, machine).and_then(|timer| arc(slot, &timer)));
+            .timer(timer(paxos.mode, machine).and_then(|timer| timer_arc(slot, &timer)));
     }
 }
 
@@ -193,7 +193,7 @@ fn newer_leader(world: &World<Paxos>, id: NodeId, machine: &Machine) -> Option<N
     let leader = world.player(LEADER_ROLE)?;
     let proposer = &world.node(leader)?.machine()?.proposer;
     let is_ahead = proposer.phase == Phase::Two && proposer.ballot > machine.promised;
-    let is_reachable = || kit::reach(world, id, [leader].into_iter()) == 1;
+    let is_reachable = || kit::count_reachable(world, id, [leader].into_iter()) == 1;
     (is_ahead && is_reachable()).then_some(leader)
 }
 

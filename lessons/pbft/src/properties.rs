@@ -16,7 +16,10 @@ use engine::i18n::{Text, say, text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Random, Record, What, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
-use kit::{PropertyRow, add_once, answers, ask, both, data_loss, given, notes, property, remember, settles, strung};
+use kit::{
+    PropertyRow, add_once, answers, ask, bilingual, data_loss, given, join_with, notes, property, settles,
+    stateful_monitor,
+};
 
 #[rustfmt::skip]
 const AGREEMENT: PropertyRow = ("agreement", Kind::Always, Text::new("Honest replicas agree", "诚实的副本保持一致"), Text::new(
@@ -39,16 +42,16 @@ impl Claims for This {
     const SAFE_OPTIONS: &'static [&'static [(&'static str, i64)]] = &[given!["liars" = "r2"], given!["nodes" = 5]];
 
     fn properties(_: &Params) -> Vec<Watch<Pbft>> {
-        let agreement = remember(|faulty: &mut Faulty, world, step| {
+        let agreement = stateful_monitor(|faulty: &mut Faulty, world, step| {
             disagreement(faulty, world, step).filter(|_| faulty.0.count_ones() <= world.protocol().f())
         });
         let has_result = |world: &World<Pbft>| client(world).is_some_and(|it| it.result.is_some());
         vec![
             property(AGREEMENT, agreement)
-                .unless(remember(too_many_faulty))
-                .regardless(remember(disagreement_regardless)),
+                .unless(stateful_monitor(too_many_faulty))
+                .regardless(stateful_monitor(disagreement_regardless)),
             property(ANSWERED, settles(Text::new("The client has a result.", "客户端有了结果。"), has_result))
-                .unless(remember(too_many_faulty)),
+                .unless(stateful_monitor(too_many_faulty)),
         ]
     }
 
@@ -192,9 +195,9 @@ fn too_many_faulty(suspects: &mut u32, world: &World<Pbft>, step: Step) -> Optio
     let all = world.protocol().replicas;
     let f = world.protocol().f();
     (count > f).then(|| {
-        both(|lang| {
+        bilingual(|lang| {
             let ids = world.protocol().replica_ids().filter(|id| *suspects & bit(*id) != 0);
-            let who = strung(ids.map(|id| format!("R{}", id.0)), lang.pick(", ", "、"));
+            let who = join_with(ids.map(|id| format!("R{}", id.0)), lang.pick(", ", "、"));
             say!(
                 lang,
                 "{count} of {all} replicas were set to lie or lost data ({who}), and the limit is {f}.",

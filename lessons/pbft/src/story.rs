@@ -13,7 +13,7 @@ use engine::sim::{Input, Lie, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{ask, is_awake, reach, told};
+use kit::{ask, count_reachable, find_in_notes, is_awake};
 
 type Script = kit::session::story::Script<Pbft>;
 type Card = kit::session::story::Card<Pbft>;
@@ -27,8 +27,10 @@ impl Teaching for This {
         let honest = honest(world);
         let liars = u32::from(pbft.replicas) - honest.len() as u32;
         let quorum = pbft.quorum();
-        let reached =
-            honest.iter().filter(|id| is_awake(world, **id)).map(|id| reach(world, *id, honest.iter().copied()));
+        let reached = honest
+            .iter()
+            .filter(|id| is_awake(world, **id))
+            .map(|id| count_reachable(world, *id, honest.iter().copied()));
         let sentence = match reached.max().unwrap_or(0) as u32 {
             _ if liars > pbft.f() => say!(
                 lang,
@@ -95,7 +97,7 @@ fn option_for(value: Value) -> usize {
 
 /// The option for what a later view's primary proposes.
 fn next_proposal(world: &World<Pbft>, step: Step) -> Option<usize> {
-    told(step, |id, note| match note {
+    find_in_notes(step, |id, note| match note {
         Note::ProposedBoth if replica(world, id).view > 0 => Some(BOTH_OR_NEITHER),
         Note::Proposed(1.., value) => Some(option_for(*value)),
         _ => None,

@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Column, Fact, Form, NodeKind, NodeTable, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture};
-use kit::{arc, layouts, memory_row, row_if};
+use kit::{layouts, memory_row, row_if, timer_arc};
 
 const PLATE_ROWS: u8 = 3;
 const ON_DISK: bool = true;
@@ -84,7 +84,7 @@ fn with_chip(id: &'static str, label: &'static str, value: Value) -> Fact {
 }
 
 pub fn facts(world: &World<Pbft>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
-    facts.timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Timeout)));
+    facts.timer(world.slot(id).and_then(|slot| timer_arc(slot, &Timer::Timeout)));
     match client(world) {
         _ if id != CLIENT => replica_facts(world, id, lang, facts),
         Some(client) => client_facts(client, lang, facts),

@@ -14,7 +14,7 @@ use crate::words::first_role;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::{Outlook, Picture};
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// Whether a server has lost the disk with which it joined the view.
 fn is_wiped(world: &World<Store>, book: &Book, id: NodeId) -> bool {
@@ -26,7 +26,7 @@ fn is_wiped(world: &World<Store>, book: &Book, id: NodeId) -> bool {
 fn blocked_hop(world: &World<Store>, book: &Book) -> Option<(NodeId, NodeId)> {
     book.view.members.iter().find_map(|from| {
         let mut downstream = world.protocol().server.below(&book.view, *from).into_iter();
-        Some((*from, downstream.find(|to| !talks(world, *from, *to) || is_wiped(world, book, *to))?))
+        Some((*from, downstream.find(|to| !can_talk(world, *from, *to) || is_wiped(world, book, *to))?))
     })
 }
 
@@ -35,21 +35,22 @@ fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Strin
     let (server, View { number, members }) = (&world.protocol().server, &book.view);
     let is_chain = server.mode == Mode::Chain;
     let replier = members.last().copied().filter(|_| is_chain).unwrap_or(first);
-    let is_served =
-        |client| hears(world, client, first) && (hears(world, first, client) || hears(world, replier, client));
+    let is_served = |client| {
+        can_deliver(world, client, first) && (can_deliver(world, first, client) || can_deliver(world, replier, client))
+    };
     let has_old_view = || disk(world, first).is_some_and(|disk| disk.seen.number < *number);
     let status = if !is_awake(world, first) {
         say!(lang, "is not running", "没有在运行")
     } else if is_wiped(world, book, first) {
         say!(lang, "has lost its disk", "丢失了磁盘")
-    } else if has_old_view() && !hears(world, server.keeper(), first) {
+    } else if has_old_view() && !can_deliver(world, server.keeper(), first) {
         say!(lang, "cannot get view {number} from the view service", "无法从视图服务得到视图 {number}")
     } else if let Some((from, to)) = blocked_hop(world, book) {
         let answers_early = server.wait != Wait::All
             || server.variants.has(Variant::AckEarly)
             || server.variants.has(Variant::MajorityEnough);
         // A chain's tail answers the client directly, so writes go on even if acknowledgements cannot travel back.
-        let is_stuck = !answers_early && (!is_chain || !hears(world, from, to));
+        let is_stuck = !answers_early && (!is_chain || !can_deliver(world, from, to));
         let to = This::name(world, to);
         let end = if is_stuck { lang.pick(", so they have to wait", "，写入只能等待") } else { "" };
         return say!(
@@ -72,10 +73,10 @@ fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Strin
 /// The sentence on what the view service can do about a failed member; `None` if there is nothing to say.
 fn remedy(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Option<String> {
     let (server, members) = (&world.protocol().server, &book.view.members);
-    let is_heard = |id| hears(world, id, server.keeper());
+    let is_heard = |id| can_deliver(world, id, server.keeper());
     let is_healthy = |id: &NodeId| is_heard(*id) && !is_wiped(world, book, *id);
     let spares: Vec<NodeId> =
-        server.replica_ids().filter(|id| !members.contains(id) && talks(world, *id, server.keeper())).collect();
+        server.replica_ids().filter(|id| !members.contains(id) && can_talk(world, *id, server.keeper())).collect();
     let status = if !is_awake(world, server.keeper()) {
         say!(lang, "is not running, and can replace nobody", "没有在运行，无法替换任何服务器")
     } else if let Some(failed) = members.iter().find(|id| !is_healthy(id)) {

@@ -23,7 +23,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{Micros, NodeId, Random, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{given, progress, remember, wiped};
+use kit::{given, progress_monitor, stateful_monitor, wiped};
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -93,36 +93,36 @@ pub fn properties() -> Vec<Watch<Store>> {
         Watch::always("nothing-lost", Text::new("Nothing answered is lost", "答复过的不会丢失"), Text::new(
             "Every write that was answered or read is in the log of each server that is primary from then on.",
             "凡是答复过或被读到过的写入，此后每个主节点的日志里都有。",
-        ), remember(lost))
-            .unless(remember(too_much_lost::<ALL_ANSWERED>))
-            .regardless(remember(lost_regardless)),
+        ), stateful_monitor(lost))
+            .unless(stateful_monitor(too_much_lost::<ALL_ANSWERED>))
+            .regardless(stateful_monitor(lost_regardless)),
         Watch::always("bounded-loss", Text::new("Only the newest writes are lost", "只会丢失最新的写入"), Text::new(
             "A write that every backup has confirmed is in the log of each server that is primary from then on.",
             "所有备份都确认过的写入，此后每个主节点的日志里都有。",
-        ), remember(confirmed_lost))
-            .unless(remember(too_much_lost::<ONLY_REPLICATED>))
-            .regardless(remember(on_no_disk::<ONLY_REPLICATED>)),
+        ), stateful_monitor(confirmed_lost))
+            .unless(stateful_monitor(too_much_lost::<ONLY_REPLICATED>))
+            .regardless(stateful_monitor(on_no_disk::<ONLY_REPLICATED>)),
         Watch::always("one-history", Text::new("One history", "只有一份历史"), Text::new(
             "No two different records are answered from the same place of the log.",
             "日志的同一位置上，不会有两条不同的记录得到答复。",
-        ), remember(two_histories)).unless(sometimes(views_lost)),
+        ), stateful_monitor(two_histories)).unless(sometimes(views_lost)),
         Watch::always("fresh-read", Text::new("Local reads are fresh", "本地读取不过时"), Text::new(
             "A read under a lease includes every answered write, if all clocks run between half and double speed.",
             "只要所有时钟的速率都在正常值的一半到两倍之间，凭租约的读取就包含所有已答复的写入。",
-        ), remember(stale_read))
+        ), stateful_monitor(stale_read))
             .unless(sometimes(|world, step| views_lost(world, step).or_else(|| drifts_too_far(world, step)))),
         Watch::always("prefix", Text::new("Backups follow", "备份与上游一致"), Text::new(
             "The log of a backup is a beginning of the log that it is copied from.",
             "备份的日志总是其上游日志的开头部分。",
-        ), remember(prefix)).unless(sometimes(views_lost)),
+        ), stateful_monitor(prefix)).unless(sometimes(views_lost)),
         Watch::always("succession", Text::new("Only members succeed", "只有成员才能接任"), Text::new(
             "The first server of a view was a member of the last view that was confirmed, or was restored from its witness.",
             "每个视图的第一台服务器，都是上一个已确认视图的成员，或已从该视图的见证者恢复。",
-        ), remember(succession)).unless(sometimes(views_lost)),
+        ), stateful_monitor(succession)).unless(sometimes(views_lost)),
         Watch::sometimes("failover", Text::new("A fail-over", "故障切换"), Text::new(
             "A client is answered after a server has taken over from another.",
             "一台服务器接替另一台之后，有客户端得到答复。",
-        ), remember(failed_over)),
+        ), stateful_monitor(failed_over)),
         Watch::sometimes("fenced", Text::new("An old primary is refused", "旧主节点被拒绝"), Text::new(
             "A server that works in an old view is refused by one that knows a newer view.",
             "仍在旧视图中工作的服务器，被知道新视图的服务器拒绝。",
@@ -130,7 +130,7 @@ pub fn properties() -> Vec<Watch<Store>> {
         Watch::eventually("progress", Text::new("Progress", "取得进展"), Text::new(
             "When all faults have been repaired and a client sends a request, it is answered.",
             "所有故障都恢复之后，只要有客户端请求，就会得到答复。",
-        ), progress(|_, records| find_server_note(records, answered))).unless(sometimes(log_is_gone)),
+        ), progress_monitor(|_, records| find_server_note(records, answered))).unless(sometimes(log_is_gone)),
     ]
 }
 

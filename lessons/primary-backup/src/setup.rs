@@ -71,6 +71,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "answer", search_settings: ["clients" = 2, "write_every_ms" = 200] {
         line "majority" => { role: Wrong, if_included: Variant::MajorityEnough }

@@ -3,7 +3,7 @@
 use crate::protocol::{Book, Disk, Note, Replica, Store};
 use engine::protocols::served::Note as AnyNote;
 use engine::sim::{NodeId, Record, World};
-use kit::{notes, told};
+use kit::{find_in_notes, notes};
 
 /// The memory of a server that runs.
 pub fn replica(world: &World<Store>, id: NodeId) -> Option<&Replica> {
@@ -29,7 +29,7 @@ pub fn serving(world: &World<Store>) -> Vec<NodeId> {
 
 /// The first result that `pick` returns for the servers' notes.
 pub fn find_server_note<T>(records: &[Record<Store>], pick: impl Fn(NodeId, &Note) -> Option<T>) -> Option<T> {
-    told(records, |id, note| match note {
+    find_in_notes(records, |id, note| match note {
         AnyNote::Server(note) => pick(id, note),
         _ => None,
     })

@@ -20,7 +20,7 @@ use kit::session::experiment::Experiment;
 use kit::session::story::Pins;
 use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
 use kit::{NO, Question, YES, register};
-use kit::{ask, crashed, is_down, named, no_or_yes, option_of, restarted, talks};
+use kit::{ask, can_talk, crashed, is_down, no_or_yes, node_option_index, node_options, restarted};
 
 type Script = kit::session::story::Script<Store>;
 type Card = kit::session::story::Card<Store>;
@@ -160,7 +160,7 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             .asked_when(|world, records| first_crashed(world, records) && is_confirmed(world) && !may_lose(world))
             .options(|world| {
                 let nobody = Text::new("nobody within five seconds", "五秒内没有");
-                named::<This>(world, nobody, world.protocol().server.replica_ids())
+                node_options::<This>(world, nobody, world.protocol().server.replica_ids())
             })
             .answer(successor)
             .within(Micros::from_s(5))
@@ -241,14 +241,14 @@ fn answered_when(world: &World<Store>, records: &[Record<Store>]) -> Option<usiz
 
 fn successor(world: &World<Store>, records: &[Record<Store>]) -> Option<usize> {
     let serves = find_server_note(records, |id, note| matches!(note, Note::Serves(_)).then_some(id))?;
-    option_of(world, world.protocol().server.replica_ids(), serves)
+    node_option_index(world, world.protocol().server.replica_ids(), serves)
 }
 
 /// Whether a server outside the view has just restarted, while the first member serves and reaches the view service.
 fn outsider_restarted(world: &World<Store>, records: &[Record<Store>]) -> bool {
     let Some(book) = book(world) else { return false };
     let is_outsider = |id| replica(world, id).is_some() && !book.view.members.contains(&id);
-    let is_in_charge = |id: NodeId| serving(world) == [id] && talks(world, id, world.protocol().server.keeper());
+    let is_in_charge = |id: NodeId| serving(world) == [id] && can_talk(world, id, world.protocol().server.keeper());
     restarted(world, records)
         && records.iter().any(|record| matches!(record.what, What::Booted { node } if is_outsider(node)))
         && book.view.first().is_some_and(is_in_charge)

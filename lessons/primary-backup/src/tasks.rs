@@ -9,14 +9,16 @@ use crate::protocol::{Happened, Note, Store};
 use engine::checks::Monitor;
 use engine::sim::{Micros, NodeId, Record, World};
 use kit::session::{Refutation, Task};
-use kit::{Memory, add_once, checklist, hears, is_down, is_well, mistake, restarted, task, when_lasting};
+use kit::{
+    Memory, add_once, can_deliver, checklist, is_down, mistake, restarted, runs_at_full_speed, task, when_lasting,
+};
 
 #[rustfmt::skip]
 pub fn tasks() -> Vec<Task<Store>> {
     vec![
         task!("failover", settings: ["variant" = "none", "mode" = "pair", "servers" = 2], failover()),
         task!("blocked", settings: ["variant" = "none", "mode" = "pair", "servers" = 2], |world, _| {
-            world.ids().all(|id| is_well(world, id)) => ("every node runs, and none is paused or slow", "所有节点都在运行，没有暂停或变慢");
+            world.ids().all(|id| runs_at_full_speed(world, id)) => ("every node runs, and none is paused or slow", "所有节点都在运行，没有暂停或变慢");
             asks_again(world) => ("a client has had to repeat its request, and still waits", "客户端已重发请求，仍在等待");
             lasts Micros::from_s(5);
         }),
@@ -130,11 +132,11 @@ fn asks_again(world: &World<Store>) -> bool {
 
 fn runs_unheard(world: &World<Store>) -> bool {
     let server = &world.protocol().server;
-    server.replica_ids().any(|id| is_well(world, id) && !hears(world, id, server.keeper()))
+    server.replica_ids().any(|id| runs_at_full_speed(world, id) && !can_deliver(world, id, server.keeper()))
 }
 
 fn is_wrongly_dead(world: &World<Store>, step: &[Record<Store>]) -> bool {
-    server_notes(step).any(|(_, note)| matches!(note, Note::Silent(id) if is_well(world, *id)))
+    server_notes(step).any(|(_, note)| matches!(note, Note::Silent(id) if runs_at_full_speed(world, *id)))
 }
 
 /// The primary is down and a backup runs, but no server serves.

@@ -8,7 +8,7 @@ use crate::view::name;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{is_awake, strung, talks};
+use kit::{can_talk, is_awake, join_with};
 
 /// The length beyond which no second warning is added, so that the text fits on a phone.
 const CHARS_MAX: usize = 135;
@@ -51,7 +51,7 @@ pub fn has_quorums(world: &World<Quorums>, me: NodeId, is_reachable: &dyn Fn(Nod
 fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
     let (quorums, all) = (world.protocol(), world.protocol().homes);
     let awake_homes = || quorums.home_ids().filter(|id| is_awake(world, *id));
-    let homes_reached = |me| quorums.home_ids().filter(|id| talks(world, me, *id)).count();
+    let homes_reached = |me| quorums.home_ids().filter(|id| can_talk(world, me, *id)).count();
     let offset_us = |id: &NodeId| world.slot(*id).map_or(0, |slot| slot.clock.offset_us(world.now()));
     let uses_clocks = quorums.variants.has(Variant::LatestWins);
     let is_ahead = |id: &NodeId| awake_homes().any(|other| offset_us(id) - offset_us(&other) >= SKEW_MIN_US);
@@ -61,7 +61,7 @@ fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
     // The first running client that cannot talk with some running home, and that home.
     let mut clients = quorums.client_ids().filter(|id| is_awake(world, *id));
     let cut_off_client =
-        clients.find_map(|client| Some((client, awake_homes().find(|id| !talks(world, client, *id))?)));
+        clients.find_map(|client| Some((client, awake_homes().find(|id| !can_talk(world, client, *id))?)));
     [
         quorums.client_ids().find(|id| !is_awake(world, *id)).map(|id| {
             say!(lang, " {} is not running, and sends no requests.", "{} 没有在运行，不会发出请求。", name(quorums, id))
@@ -91,7 +91,7 @@ fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
             .find(|id| !is_awake(world, *id))
             .map(|id| say!(lang, " Stand-in S{id} is not running.", "替补 S{id} 没有在运行。")),
         cut_off_client.map(|(client, id)| {
-            match (0..quorums.coordinators()).any(|server| talks(world, client, NodeId(server))) {
+            match (0..quorums.coordinators()).any(|server| can_talk(world, client, NodeId(server))) {
                 true => say!(lang, " {} cannot talk with S{id}.", "{} 无法与 S{id} 通信。", name(quorums, client)),
                 false => {
                     say!(lang, " {} cannot talk with any server.", "{} 无法与任何服务器通信。", name(quorums, client))
@@ -104,8 +104,9 @@ fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
 pub fn outlook(world: &World<Quorums>, lang: Lang) -> Outlook {
     let (quorums, Quorums { r, w, .. }) = (world.protocol(), world.protocol());
     let [readers, writers] = [READ, WRITE].map(|kind| {
-        let is_able = |me: &NodeId| is_awake(world, *me) && has_quorums(world, *me, &|id| talks(world, *me, id))[kind];
-        strung(
+        let is_able =
+            |me: &NodeId| is_awake(world, *me) && has_quorums(world, *me, &|id| can_talk(world, *me, id))[kind];
+        join_with(
             (0..quorums.coordinators()).map(NodeId).filter(is_able).map(|id| name(quorums, id)),
             lang.pick(", ", "、"),
         )

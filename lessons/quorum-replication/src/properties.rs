@@ -25,7 +25,7 @@ use engine::protocols::register::Key;
 use engine::sim::{Micros, Power, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{answers, given, joined, noted, progress, remember, told};
+use kit::{answers, find_in_notes, given, joined, noted, progress_monitor, stateful_monitor};
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -114,11 +114,11 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "A read knows of every write that was answered before the read began.",
                 "凡是在读取开始之前就已答复的写入，读取都知道。",
             ),
-            remember(promises::stale_read),
+            stateful_monitor(promises::stale_read),
         )
-        .with_goal(remember(fresh_read))
-        .regardless(remember(promises::stale_regardless))
-        .unless(remember(promises::too_many_lost)),
+        .with_goal(stateful_monitor(fresh_read))
+        .regardless(stateful_monitor(promises::stale_regardless))
+        .unless(stateful_monitor(promises::too_many_lost)),
         Watch::always(
             "no-lost-write",
             Text::new("No answered write is lost", "已答复的写入不会丢失"),
@@ -126,10 +126,10 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "An answered value stays on some disk until somebody who has seen it writes again.",
                 "已答复的值始终留在某个磁盘上，直到见过它的客户端再次写入。",
             ),
-            remember(promises::no_lost_write),
+            stateful_monitor(promises::no_lost_write),
         )
-        .regardless(remember(promises::lost_regardless))
-        .unless(remember(promises::too_many_lost)),
+        .regardless(stateful_monitor(promises::lost_regardless))
+        .unless(stateful_monitor(promises::too_many_lost)),
         Watch::always(
             "true-siblings",
             Text::new("Only real conflicts", "只保留真正的冲突"),
@@ -137,7 +137,7 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "If a server holds two values, neither writer had seen the other value.",
                 "一台服务器若同时保存两个值，则两个写入者都没有见过对方的值。",
             ),
-            remember(promises::true_siblings),
+            stateful_monitor(promises::true_siblings),
         ),
         Watch::always(
             "new-stays",
@@ -146,9 +146,9 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "What one read has returned, every later read knows of.",
                 "一次读取返回过的内容，之后的每次读取都知道。",
             ),
-            remember(promises::reversal),
+            stateful_monitor(promises::reversal),
         )
-        .unless(remember(promises::too_many_lost)),
+        .unless(stateful_monitor(promises::too_many_lost)),
         Watch::sometimes(
             "conflict",
             Text::new("A conflict is found", "发现冲突"),
@@ -163,7 +163,7 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "读取时发现落后的副本，并把它补齐。",
             ),
             sometimes(|world, records| {
-                told(records, |_, note| match note {
+                find_in_notes(records, |_, note| match note {
                     Note::Repairs(id) => {
                         let name = super::view::name(world.protocol(), *id);
                         Some(text!("The copy of {name} was behind.", "{name} 的副本落后了。"))
@@ -177,7 +177,7 @@ fn every_property() -> Vec<Watch<Quorums>> {
             Text::new("Handed over", "完成移交"),
             Text::new("A stand-in gives a server what it kept for it.", "替补把代为保管的内容交给原来的服务器。"),
             sometimes(|_, records| {
-                told(records, |id, note| match note {
+                find_in_notes(records, |id, note| match note {
                     Note::HandedOver(_) => Some(text!("S{id} has got it.", "S{id} 已拿到。")),
                     _ => None,
                 })
@@ -190,14 +190,14 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "After the last fault and the last write, all copies become the same.",
                 "最后一次故障和最后一次写入之后，所有副本会变得相同。",
             ),
-            progress(converged),
+            progress_monitor(converged),
         )
         .while_true(are_equal),
         Watch::eventually(
             "progress",
             Text::new("Writes go on", "写入能继续"),
             Text::new("After the last fault, a write is answered.", "最后一次故障之后，会有写入得到答复。"),
-            progress(|_, records| {
+            progress_monitor(|_, records| {
                 let mut replies = answers(records).filter_map(|(_, _, reply)| reply);
                 let is_written = replies.any(|reply| matches!(reply, Reply::Written(_)));
                 is_written.then(|| Text::new("A write was answered.", "有写入得到了答复。"))

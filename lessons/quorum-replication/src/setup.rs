@@ -65,6 +65,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "merge" {
         line "replaced" => { role: Needed, if_left_out: Variant::ReplacedKept }

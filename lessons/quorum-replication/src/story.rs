@@ -14,7 +14,7 @@ use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{answers, ask, sent, strung};
+use kit::{answers, ask, join_with, sent};
 
 type Script = kit::session::story::Script<Quorums>;
 type Card = kit::session::story::Card<Quorums>;
@@ -118,7 +118,7 @@ fn hears_written(_: &World<Quorums>, records: &[Record<Quorums>]) -> Option<usiz
 }
 
 fn listed(register: &Register) -> String {
-    strung(register.values().map(|value| format!("x={value}")), ", ")
+    join_with(register.values().map(|value| format!("x={value}")), ", ")
 }
 
 fn homes(seen: &Seen<'_, Quorums>) -> Vec<NodeId> {

@@ -17,7 +17,7 @@ use engine::sim::{NodeId, World};
 use kit::register::request_rows;
 use kit::scene::{Column, NodeTable, Pictogram, SceneSet, Tint, Zone};
 use kit::session::{Lesson, Params, Picture, ViewRow};
-use kit::{disk_row, joined, memory_row, strung};
+use kit::{disk_row, join_with, joined, memory_row};
 
 /// The colours of reads and of writes.
 const READ: Tint = Tint(5);
@@ -98,7 +98,7 @@ pub fn name(quorums: &Quorums, id: NodeId) -> String {
 pub fn names(quorums: &Quorums, ids: impl IntoIterator<Item = NodeId>) -> String {
     let mut ids: Vec<NodeId> = ids.into_iter().collect();
     engine::sim::sort_few(&mut ids);
-    strung(ids.into_iter().map(|id| name(quorums, id)), " ")
+    join_with(ids.into_iter().map(|id| name(quorums, id)), " ")
 }
 
 /// The merge of all copies of the first key.
@@ -131,7 +131,7 @@ fn server_rows(quorums: &Quorums, disk: &Disk, running: &[Running], lang: Lang) 
     let mut add_disk_row = |name, show: &dyn Fn(&Disk) -> String| {
         let texts = disk.parts().map(|part| (part.key, show(part)));
         let texts = texts.filter(|(_, text)| !text.is_empty());
-        let text = strung(texts.map(|(key, text)| keyed(key, text)), "; ");
+        let text = join_with(texts.map(|(key, text)| keyed(key, text)), "; ");
         if !text.is_empty() {
             rows.push(disk_row(name, text));
         }

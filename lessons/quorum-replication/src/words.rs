@@ -10,7 +10,7 @@ use engine::protocols::register::Key;
 use engine::sim::{NodeId, World};
 use kit::scene::Tint;
 use kit::session::{Handled, MessageRow, NoteRow, Returned, Wanted, Wording};
-use kit::{joined, phrases, strung};
+use kit::{join_with, joined, phrases};
 
 /// The parameters allow five replicas and two stand-ins.
 const SERVERS_MAX: u16 = 7;
@@ -28,7 +28,7 @@ pub fn dot(dot: Dot) -> String {
 /// A vector: for each server, how many of its writes are known.
 pub fn vector(vector: &VersionVector, quorums: &Quorums) -> String {
     let servers = (0..quorums.servers()).map(NodeId);
-    strung(servers.map(|id| vector.last_at(id).to_string()), " ")
+    join_with(servers.map(|id| vector.last_at(id).to_string()), " ")
 }
 
 /// The values of a copy.
@@ -169,7 +169,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let ((key, message), lang) = (message.opened(), wanted.lang());
     let chip = |register: &Register| {
-        let shown = strung(register.siblings.iter().take(VALUES_MAX).map(|one| value(one.value)), ", ");
+        let shown = join_with(register.siblings.iter().take(VALUES_MAX).map(|one| value(one.value)), ", ");
         match &register.siblings[..] {
             [] => (say!(lang, "nothing", "无"), Tint::NEUTRAL),
             all => (format!("{}={shown}", Key(key)), tint(all[0].value.filter(|_| all.len() == 1))),

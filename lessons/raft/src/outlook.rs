@@ -40,7 +40,7 @@ fn runs(world: &World<Raft>, id: NodeId) -> bool {
     world.slot(id).is_some_and(|slot| matches!(slot.power, Power::Up | Power::Off))
 }
 
-/// Whether `other` runs, and messages pass both ways between it and `id`. Unlike [`kit::reach`], this counts no paused
+/// Whether `other` runs, and messages pass both ways between it and `id`. Unlike [`kit::count_reachable`], this counts no paused
 /// node, and no link that loses every message.
 pub fn can_talk(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
     let network = world.network();

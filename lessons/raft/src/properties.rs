@@ -19,7 +19,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Random, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{Setting, given, progress, told};
+use kit::{Setting, find_in_notes, given, progress_monitor};
 use reads::FreshReads;
 use votes::{pre_vote_holds, vote_stands};
 
@@ -109,7 +109,7 @@ pub fn properties() -> Vec<Watch<Raft>> {
         Watch::always("leader-completeness", Text::new("Leader completeness", "领导者完备性"), Text::new(
             "A committed entry is in the log of every leader of a later term.",
             "已提交的条目，之后任期的每个领导者的日志中都有。",
-        ), Always(LeaderCompleteness::default())).regardless(kit::remember(claims::lost_regardless)),
+        ), Always(LeaderCompleteness::default())).regardless(kit::stateful_monitor(claims::lost_regardless)),
         Watch::always("state-machine-safety", Text::new("State machine safety", "状态机安全性"), Text::new(
             "No two servers apply different entries at the same index.",
             "不会有两台服务器在同一索引处应用不同的条目。",
@@ -130,15 +130,15 @@ pub fn properties() -> Vec<Watch<Raft>> {
         Watch::sometimes("leader", Text::new("A leader", "选出领导者"), Text::new(
             "A server is elected leader.",
             "有服务器当选为领导者。",
-        ), sometimes(|_, records| told(records, elected))),
+        ), sometimes(|_, records| find_in_notes(records, elected))),
         Watch::sometimes("commit", Text::new("A commit", "提交条目"), Text::new(
             "An entry is committed.",
             "有条目被提交。",
-        ), sometimes(|_, records| told(records, committed))),
+        ), sometimes(|_, records| find_in_notes(records, committed))),
         Watch::eventually("progress", Text::new("Progress", "取得进展"), Text::new(
             "When all faults have been repaired and a client sends a request, a leader commits an entry again.",
             "所有故障都恢复之后，只要有客户端请求，领导者就会再次提交条目。",
-        ), progress(|_, records| told(records, committed))),
+        ), progress_monitor(|_, records| find_in_notes(records, committed))),
     ]
 }
 

@@ -152,6 +152,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "vote", search_settings: ["clients" = 2, "write_every_ms" = 300] {
         line "length" => { role: Wrong, if_included: Variant::LengthIsEnough }

@@ -13,7 +13,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, World};
 use kit::scene::{self, Cell, Column, NodeTable, Pictogram, Point, SceneSet, Zone};
 use kit::session::{Logs, Params, Picture, Place, ViewRow};
-use kit::{NOBODY, disk_row, joined, memory_row, number, placed};
+use kit::{NOBODY, count_as_u32, disk_row, joined, memory_row, placed};
 
 /// How many cells of a log the stage shows: the last.
 const CELLS_MAX: usize = 7;
@@ -125,7 +125,7 @@ fn strip(disk: &Disk, commit_index: Index) -> (Vec<Cell>, u32) {
     let hidden_entries = hidden_cells.saturating_sub(snapshot_cells);
     let shown_entries = entries.skip(hidden_entries).map(cell);
     let shown_snapshot = snapshot.filter(|_| hidden_cells == 0);
-    (shown_snapshot.into_iter().chain(shown_entries).collect(), number(hidden_cells))
+    (shown_snapshot.into_iter().chain(shown_entries).collect(), count_as_u32(hidden_cells))
 }
 
 /// The variables of the State tab. `server` is `None` while the server is down, and only its disk is shown.

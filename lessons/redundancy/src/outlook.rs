@@ -8,12 +8,12 @@ use crate::protocol::{HOLLOW, OFF, STUCK, Variant};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// Whether the front end could get results from a module.
 fn is_useful(world: &Plant, id: NodeId) -> bool {
     let works = module(world, id).is_none_or(|it| !it.is_halted());
-    works && !matches!(lie(world, id), HOLLOW | STUCK) && talks(world, id, world.protocol().front())
+    works && !matches!(lie(world, id), HOLLOW | STUCK) && can_talk(world, id, world.protocol().front())
 }
 
 /// Says whether the front end, F, gets enough results. Then adds any client that is cut off and, if modules wear
@@ -44,7 +44,7 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
             }
         ),
     };
-    match plant.clients().map(|id| talks(world, id, front)) {
+    match plant.clients().map(|id| can_talk(world, id, front)) {
         [true, true] => {}
         [false, false] => sentence += lang.pick(" No client can get an answer.", "客户端都得不到答复。"),
         [is_c1_connected, _] => {
@@ -53,7 +53,7 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
         }
     }
     if plant.wear.is_some()
-        && let Some(id) = plant.module_ids().find(|id| is_awake(world, *id) && !talks(world, *id, plant.workshop()))
+        && let Some(id) = plant.module_ids().find(|id| is_awake(world, *id) && !can_talk(world, *id, plant.workshop()))
     {
         sentence += &match is_awake(world, plant.workshop()) {
             true => say!(lang, " M{id} is cut off from repairs.", "M{id} 与维修站失联。"),
@@ -89,7 +89,7 @@ fn standby(world: &Plant, lang: Lang) -> String {
         spares => say!(lang, " {spares} spares can take over and serve.", "有 {spares} 台备机能接管并处理请求。"),
     };
     if let Some(active) = active
-        && let Some(id) = plant.module_ids().find(|id| is_awake(world, *id) && !hears(world, active, *id))
+        && let Some(id) = plant.module_ids().find(|id| is_awake(world, *id) && !can_deliver(world, active, *id))
     {
         sentence += &say!(lang, " M{id} cannot hear M{active}'s heartbeats.", "M{id} 收不到 M{active} 的心跳。");
     }
@@ -104,7 +104,7 @@ pub fn side(world: &Plant, nodes: &[NodeId], lang: Lang) -> Option<String> {
             Some(say!(lang, "{useful} of {}: too few modules", "{useful}/{} 个模块：不够", plant.modules))
         }
         true => Some(say!(lang, "{useful} of {}: enough modules", "{useful}/{} 个模块：足够", plant.modules)),
-        false if nodes.iter().any(|id| talks(world, *id, plant.front())) => None,
+        false if nodes.iter().any(|id| can_talk(world, *id, plant.front())) => None,
         false => Some(say!(lang, "no front end: no service", "没有前端：无法服务")),
     }
 }

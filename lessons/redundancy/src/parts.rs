@@ -82,7 +82,7 @@ pub fn can_serve(world: &Plant) -> bool {
 /// Whether the front end runs, and enough sound, active modules can exchange messages with it.
 pub fn is_available(world: &Plant) -> bool {
     count(world, |world, id| {
-        is_active(world, id) && is_sound(world, id) && kit::talks(world, id, world.protocol().front())
+        is_active(world, id) && is_sound(world, id) && kit::can_talk(world, id, world.protocol().front())
     }) >= world.protocol().needed
 }
 

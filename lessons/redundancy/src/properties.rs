@@ -19,7 +19,7 @@ use engine::i18n::Text;
 use engine::sim::{Micros, Random, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service, Traffic};
-use kit::{Setting, ask, flight_scan, given, noted, on_note, progress, remember, seen};
+use kit::{Setting, ask, event_monitor, flight_scan, given, noted, on_note, progress_monitor, stateful_monitor};
 
 /// A search waits only for some minutes. So recovery is claimed only if repairing all modules, one after another, takes
 /// at most this long on average.
@@ -91,7 +91,7 @@ impl Claims for This {
 
 /// A *sometimes* property, which comes true in the first step for which `when` holds.
 fn occurs(id: &'static str, name: Text, description: Text, when: fn(&Plant, &Step) -> bool) -> Watch<Redundancy> {
-    Watch::sometimes(id, name, description.clone(), seen(description, when))
+    Watch::sometimes(id, name, description.clone(), event_monitor(description, when))
 }
 
 /// What the clients ask and hear. The front end may serve a request whose answer is then lost.
@@ -117,16 +117,16 @@ fn general_properties() -> [Watch<Redundancy>; 5] {
         Watch::always("true-count", Text::new("Enough results", "结果数量足够"), Text::new(
             "A request succeeds only with results from k different modules. In standby, k is 1.",
             "只有 k 个不同的模块给出结果，请求才算成功。备用方式下 k 为 1。",
-        ), remember(true_count)),
+        ), stateful_monitor(true_count)),
         Watch::always("not-all-at-once", Text::new("Modules fail separately", "模块不会一起失效"), Text::new(
             "One request or one power cut never stops more modules than the service can spare.",
             "一个请求或一次断电造成的停机模块数，不会超过服务所能承受的数量。",
-        ), remember(all_at_once)),
+        ), stateful_monitor(all_at_once)),
         occurs("repaired", Text::new("A module returns", "模块恢复"),
             Text::new("A halted module returns to service.", "停机的模块重新投入使用。"), on_note!(Note::Back)),
         Watch::eventually("served", Text::new("Service resumes", "服务恢复"),
             Text::new("After the last fault, a request is served again.", "最后一次故障之后，请求重新得到处理。"),
-            progress(served)),
+            progress_monitor(served)),
         Watch::eventually("all-back", Text::new("All modules return", "所有模块恢复"),
             Text::new("After the last fault, no module stays halted.", "最后一次故障之后，没有模块一直停机。"),
             AllBack::default())
@@ -140,19 +140,19 @@ fn standby_properties() -> [Watch<Redundancy>; 7] {
         Watch::always("promoted", Text::new("A sound spare takes over", "完好的备机必定接管"), Text::new(
             "With accurate clocks and fast, reliable links, a sound spare ends an outage within four intervals plus its skew, its start and a round trip. Each other module that tries to take over extends this limit.",
             "时钟和链路正常时，完好的备机会在四个间隔加偏移时间、启动时间和一次往返之内恢复服务。其他模块每尝试一次接管，时限就相应延长。",
-        ), remember(promoted)).unless(sometimes(outage_unbounded)),
+        ), stateful_monitor(promoted)).unless(sometimes(outage_unbounded)),
         Watch::always("one-active", Text::new("One active module", "只有一个主用模块"), Text::new(
             "With accurate clocks and fast, reliable links, two modules that hear each other are both active for at most one interval and a round trip.",
             "时钟和链路正常时，两个互通的模块同时充当主用模块的时间，不超过一个间隔加一次往返。",
-        ), remember(one_active)).unless(sometimes(disturbance)),
+        ), stateful_monitor(one_active)).unless(sometimes(disturbance)),
         Watch::always("ready-proved", Text::new("Ready means tested", "就绪须经检验"), Text::new(
             "A module that is shown as ready has done a job within the last n drill intervals plus five seconds.",
             "显示为就绪的模块，在最近 n 个演练间隔加五秒之内完成过任务。",
-        ), remember(ready_proved)),
+        ), stateful_monitor(ready_proved)),
         Watch::always("carries", Text::new("The spare carries the load", "备机能承担负载"), Text::new(
             "With accurate clocks, fast, reliable links and no paused module, the active module refuses no job while the load is within the rated capacity.",
             "时钟和链路正常且没有模块暂停时，只要负载不超过额定容量，主用模块就不会拒绝任务。",
-        ), remember(carries)).unless(sometimes(capacity_lost)),
+        ), stateful_monitor(carries)).unless(sometimes(capacity_lost)),
         occurs("took-over", Text::new("A takeover", "发生接管"),
             Text::new("A spare becomes active.", "备机成为主用模块。"), on_note!(Note::TookOver)),
         occurs("drilled", Text::new("A successful drill", "演练成功"),

@@ -61,6 +61,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "count", search_settings: ["rate" = 1] {
         line "first" => { role: Wrong, if_included: Variant::FirstIsEnough }

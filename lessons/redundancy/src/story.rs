@@ -14,7 +14,7 @@ use engine::sim::{Input, Micros, NodeId, Payload};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
-use kit::{named, noted, option_of, told};
+use kit::{find_in_notes, node_option_index, node_options, noted};
 
 type Script = kit::session::story::Script<Redundancy>;
 type Card = kit::session::story::Card<Redundancy>;
@@ -130,11 +130,11 @@ fn yes_or_no(_: &Plant) -> Vec<Text> {
 const NO_MODULE: usize = 0;
 
 fn modules(world: &Plant) -> Vec<Text> {
-    named::<This>(world, Text::new("none", "都不会"), world.protocol().module_ids())
+    node_options::<This>(world, Text::new("none", "都不会"), world.protocol().module_ids())
 }
 
 /// The option of the module that makes this note.
 fn module_option(world: &Plant, step: &Step, wanted: Note) -> Option<usize> {
-    let id = told(step, |id, note| (*note == wanted).then_some(id))?;
-    option_of(world, world.protocol().module_ids(), id)
+    let id = find_in_notes(step, |id, note| (*note == wanted).then_some(id))?;
+    node_option_index(world, world.protocol().module_ids(), id)
 }

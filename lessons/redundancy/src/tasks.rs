@@ -12,7 +12,7 @@ use super::story::{has_failed, is_masked};
 use crate::protocol::{Cause, HOLLOW, Note, OFF, Redundancy, STUCK, State};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::session::{Refutation, Task};
-use kit::{Memory, inputs, is_down, mistake, noted, task, told, when, when_lasting};
+use kit::{Memory, find_in_notes, inputs, is_down, mistake, noted, task, when, when_lasting};
 
 /// How long the outage of the task "silent" must last.
 const OUTAGE: Micros = Micros::from_s(20);
@@ -151,7 +151,7 @@ fn takes_over(step: &Step) -> bool {
 
 /// Whether a request halts a module in this step, while another is still halted by the same request.
 fn poisons_another(world: &Plant, step: &Step) -> bool {
-    let halt = told(step, |_, note| match note {
+    let halt = find_in_notes(step, |_, note| match note {
         Note::Halted(cause @ Cause::Poison(_)) => Some(State::Halted(*cause)),
         _ => None,
     });

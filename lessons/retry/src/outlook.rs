@@ -21,9 +21,9 @@ struct Callers {
 
 fn callers(world: &World<Retry>, nodes: &[NodeId], target: NodeId) -> Callers {
     let (mut heard, mut answered) = (0, 0);
-    for &id in nodes.iter().filter(|id| kit::hears(world, **id, target)) {
+    for &id in nodes.iter().filter(|id| kit::can_deliver(world, **id, target)) {
         heard += 1;
-        answered += usize::from(kit::hears(world, target, id));
+        answered += usize::from(kit::can_deliver(world, target, id));
     }
     Callers { heard, answered }
 }

@@ -19,7 +19,7 @@ use engine::i18n::Text;
 use engine::sim::{Random, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{noted, remember};
+use kit::{noted, stateful_monitor};
 use payments::Payments;
 
 impl Claims for RetryLesson {
@@ -66,24 +66,24 @@ fn every_property() -> Vec<Watch<Retry>> {
         Watch::always("charged-once", Text::new("Charged at most once", "至多扣款一次"), Text::new(
             "No request is charged twice, however often it is sent.",
             "无论一个请求发送多少次，都不会扣款两次。",
-        ), remember(charged_twice)).with_goal(remember(claims::number_charged_twice)),
+        ), stateful_monitor(charged_twice)).with_goal(stateful_monitor(claims::number_charged_twice)),
         Watch::always("told-in-time", Text::new("Outcome reported in time", "按时告知"), Text::new(
             "Every request succeeds or is reported as failed by its deadline.",
             "每个请求都在截止时间之前成功，或报告失败。",
-        ), remember(missed_deadline)).unless(sometimes(client_impaired)),
+        ), stateful_monitor(missed_deadline)).unless(sometimes(client_impaired)),
         Watch::always("load-bounded", Text::new("Bounded load", "负载有界"), Text::new(
             "In any ten seconds, retries and hedges stay within the budgets: a share of the requests of the last twenty, and a small burst for each client.",
             "在任意十秒内，重试与对冲不超出预算：最近二十秒内请求的一定比例，加上每个客户端的少量突发。",
-        ), remember(overloaded)).unless(sometimes(budget_refilled))
-            .regardless(remember(claims::overloaded_regardless)),
+        ), stateful_monitor(overloaded)).unless(sometimes(budget_refilled))
+            .regardless(stateful_monitor(claims::overloaded_regardless)),
         Watch::always("spread", Text::new("No stampede", "不蜂拥而至"), Text::new(
             "At no time do six in ten clients retry within the same ten milliseconds.",
             "绝不会有六成的客户端在十毫秒之内一起重试。",
-        ), remember(stampede)),
+        ), stateful_monitor(stampede)),
         Watch::sometimes("known-key", Text::new("A key is recognised", "幂等键被认出"), Text::new(
             "The service receives a request that it has already charged, and answers without charging again.",
             "服务收到已扣过款的请求，直接答复而不再扣款。",
-        ), remember(known_key)),
+        ), stateful_monitor(known_key)),
         Watch::eventually("recovers", Text::new("Recovers", "恢复正常"), Text::new(
             "After all faults are over, the service answers again: four requests in a row, or two for each client that sends requests by itself.",
             "故障消除之后，服务恢复答复：连续答复四个请求，客户端自动发请求时则平均每个客户端两个。",
@@ -91,7 +91,7 @@ fn every_property() -> Vec<Watch<Retry>> {
         Watch::eventually("settles", Text::new("Settles", "结清"), Text::new(
             "After all faults are over, every payment that the backup has stored is charged.",
             "故障消除之后，总有一个时刻，备用节点保存过的付款都已扣款。",
-        ), Settles::default()).unless(remember(lost_payment)),
+        ), Settles::default()).unless(stateful_monitor(lost_payment)),
     ]
 }
 

@@ -75,6 +75,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     // As in `IN_STEP`: this reveals the effect of many clients acting at once.
     rule "again", search_settings: [

@@ -10,7 +10,7 @@ use crate::story::{first_client, goodput_percent, is_answer};
 use crate::view::{is_open, measured};
 use engine::sim::{Input, Latency, LinkChange, Micros, Record, RecordId, What, World};
 use kit::session::{Refutation, Task};
-use kit::{Memory, inputs, is_awake, is_well, mistake, noted, task, when, when_remembered};
+use kit::{Memory, inputs, is_awake, mistake, noted, runs_at_full_speed, task, when, when_remembered};
 
 /// A storm or an open breaker that persists this long after its cause has outlived it.
 const OUTLIVED: Micros = Micros::from_s(10);
@@ -147,7 +147,7 @@ fn is_repaired(world: &World<Retry>, was_delayed: bool) -> bool {
         let is_slow = was_delayed && trip_us >= world.protocol().timeout.0;
         is_awake(world, id) && there.loss_ppm == 0 && back.loss_ppm == 0 && !is_slow
     };
-    is_whole && is_well(world, SERVICE) && world.protocol().client_ids().all(can_call)
+    is_whole && runs_at_full_speed(world, SERVICE) && world.protocol().client_ids().all(can_call)
 }
 
 fn breaker_stops_request(step: &[Record<Retry>]) -> bool {

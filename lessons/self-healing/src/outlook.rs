@@ -11,7 +11,7 @@ use crate::protocol::{CACHES, CONTROLLERS, Mode, Phase, STORE};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::session::{Gauge, Outlook};
-use kit::{hears, is_awake, is_down, joined, talks};
+use kit::{can_deliver, can_talk, is_awake, is_down, joined};
 
 /// The most sentences that fit on a phone.
 const SENTENCES_MAX: usize = 3;
@@ -32,9 +32,9 @@ pub fn outlook(world: &System, lang: Lang) -> Outlook {
         pin = pin.or(Some(ids[0]));
         found.push(str::replace(lang.pick(en, zh), '@', &names));
     };
-    let is_orphan = |id| healing.parent(id).is_some_and(|parent| !talks(world, parent, id));
+    let is_orphan = |id| healing.parent(id).is_some_and(|parent| !can_talk(world, parent, id));
     let worker_cannot_reach =
-        |id: NodeId, other| id.0 < healing.workers && is_awake(world, id) && !talks(world, id, other);
+        |id: NodeId, other| id.0 < healing.workers && is_awake(world, id) && !can_talk(world, id, other);
     // Each arm reports its problems, and yields the sentence to show if there are none.
     let (en, zh) = match healing.mode {
         Mode::Supervisor => {
@@ -72,7 +72,7 @@ pub fn outlook(world: &System, lang: Lang) -> Outlook {
                 &|id| worker_cannot_reach(id, healing.database()),
             );
             report("@ cannot learn which workers are ready.", "@ 无法得知哪些进程就绪。", &|id| {
-                id == balancer && !hears(world, kubelet, id)
+                id == balancer && !can_deliver(world, kubelet, id)
             });
             report("B cannot get an answer from @.", "B 得不到 @ 的答复。", &|id| {
                 worker_cannot_reach(id, balancer)
@@ -84,7 +84,7 @@ pub fn outlook(world: &System, lang: Lang) -> Outlook {
         }
         Mode::Reconcile => {
             let is_host = |id: NodeId| id < STORE;
-            let gets_snapshots = |cache, id| hears(world, STORE, cache) && hears(world, cache, id);
+            let gets_snapshots = |cache, id| can_deliver(world, STORE, cache) && can_deliver(world, cache, id);
             report("@ cannot get new plans.", "@ 收不到新计划。", &|id| {
                 is_host(id)
                     && is_awake(world, id)
@@ -93,12 +93,12 @@ pub fn outlook(world: &System, lang: Lang) -> Outlook {
             report(
                 "The store cannot hear from @, or know what still runs there.",
                 "存储收不到 @ 的消息，无从得知那里还在运行什么。",
-                &|id| is_host(id) && !hears(world, id, STORE),
+                &|id| is_host(id) && !can_deliver(world, id, STORE),
             );
             report("@ cannot update the plan.", "@ 无法更新计划。", &|id| {
                 let is_controller = id >= CONTROLLERS[0];
                 let own_cache = CACHES[usize::from(id == CONTROLLERS[1])];
-                is_controller && !(gets_snapshots(own_cache, id) && hears(world, id, STORE))
+                is_controller && !(gets_snapshots(own_cache, id) && can_deliver(world, id, STORE))
             });
             (
                 "Both controllers can update the plan, and every host can get it.",
@@ -116,7 +116,7 @@ pub fn outlook(world: &System, lang: Lang) -> Outlook {
 /// The label of one side of a partition: the most important node that it cannot reach.
 pub fn side(world: &System, nodes: &[NodeId], lang: Lang) -> Option<&'static str> {
     let healing = world.protocol();
-    let cannot_reach = |other| !nodes.iter().any(|id| talks(world, *id, other));
+    let cannot_reach = |other| !nodes.iter().any(|id| can_talk(world, *id, other));
     let has_worker = nodes.iter().any(|id| id.0 < healing.workers);
     Some(match healing.mode {
         Mode::Reconcile if cannot_reach(STORE) => lang.pick("no store: no new plans", "没有存储：没有新计划"),

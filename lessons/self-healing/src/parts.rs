@@ -12,7 +12,7 @@ use crate::protocol::{
 use engine::checks::Monitor;
 use engine::i18n::Text;
 use engine::sim::{Lie, Micros, NodeId, Record, World};
-use kit::seen;
+use kit::event_monitor;
 
 pub type System = World<Healing>;
 pub type Records = [Record<Healing>];
@@ -40,7 +40,7 @@ pub const CRASH_LOOP_FAILURES: u32 = 5;
 
 /// A monitor that hits when `holds` is true. The function pointer lets all such monitors share their code.
 pub fn once(text: Text, holds: fn(&System, &Records) -> bool) -> impl Monitor<Healing> {
-    seen(text, holds)
+    event_monitor(text, holds)
 }
 
 /// A node's name. Workers and hosts are numbered. After them come the supervisors and the root; or the kubelet, the

@@ -69,6 +69,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "restart", search_settings: ["workers" = 2] {
         line "database" => { role: Wrong, if_included: Variant::DependencyInLiveness }

@@ -12,7 +12,7 @@ use engine::sim::{Input, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
-use kit::{ask, is_down, is_well};
+use kit::{ask, is_down, runs_at_full_speed};
 
 type Script = kit::session::story::Script<Healing>;
 type Card = kit::session::story::Card<Healing>;
@@ -71,7 +71,7 @@ fn redeploy(world: &System) -> Request {
 
 /// A card's request to a node, once `is_due` holds and the node is healthy.
 fn request(world: &System, is_due: bool, id: NodeId, request: Request) -> Option<Input> {
-    (is_due && is_well(world, id)).then(|| ask(id, &request))
+    (is_due && runs_at_full_speed(world, id)).then(|| ask(id, &request))
 }
 
 /// A fault or a cure, if it is possible and changes anything.

@@ -15,7 +15,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, Micros, NodeId};
 use kit::scene::{Column, NodeKind, NodeTable, Pictogram, Piece, TimerArc, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow, short};
-use kit::{arc, disk_row, joined};
+use kit::{disk_row, joined, timer_arc};
 
 const WAITING: Tint = Tint(1);
 const DATA: Tint = Tint(2);
@@ -110,10 +110,10 @@ pub fn facts(world: &System, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
             process_status(world, id, process, lang),
             process_countdown(world, id, process).filter(|_| workers <= NAMED_MAX),
         ),
-        Some(Node::Kubelet(_)) => (("", CONTROL), arc(slot, &Timer::Probe)),
+        Some(Node::Kubelet(_)) => (("", CONTROL), timer_arc(slot, &Timer::Probe)),
         Some(Node::Database(_)) => {
             let first_lane = 0;
-            (("", DATA), arc(slot, &Timer::Job(first_lane)))
+            (("", DATA), timer_arc(slot, &Timer::Job(first_lane)))
         }
         Some(Node::Cache(_)) if world.network().cut(STORE, id).is_some() => {
             ((lang.pick("cut off", "已被切断"), WAITING), None)

@@ -3,7 +3,7 @@
 use crate::protocol::{Abd, Client, Node, Note, Operation, Stamp, Version};
 use engine::protocols::register::{Command, Key};
 use engine::sim::{NodeId, Record, What, World};
-use kit::{is_down, told};
+use kit::{find_in_notes, is_down};
 
 /// The register of the stories and the experiments.
 pub const X: Key = Key(0);
@@ -56,7 +56,7 @@ pub fn begun(records: &[Record<Abd>]) -> Option<(NodeId, Command)> {
 
 /// The operation that returns in a step.
 pub fn returned(records: &[Record<Abd>]) -> Option<(NodeId, Command, Version)> {
-    told(records, |id, note| match *note {
+    find_in_notes(records, |id, note| match *note {
         Note::Returned(command, version) => Some((id, command, version)),
         _ => None,
     })
@@ -72,7 +72,7 @@ pub fn read(records: &[Record<Abd>]) -> Option<(Key, Version)> {
 
 /// The write that gets its stamp in a step.
 pub fn stamped(records: &[Record<Abd>]) -> Option<(NodeId, Key, Version)> {
-    told(records, |id, note| match *note {
+    find_in_notes(records, |id, note| match *note {
         Note::Stamped(key, version) => Some((id, key, version)),
         _ => None,
     })

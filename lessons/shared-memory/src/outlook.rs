@@ -6,12 +6,12 @@ use crate::words::content;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{is_awake, joined, talks};
+use kit::{can_talk, is_awake, joined};
 
 /// Two sentences: how many servers the worst connected clients reach, and what follows for reads and writes.
 pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
     let (abd, needed) = (world.protocol(), usize::from(world.protocol().quorum));
-    let servers_reached = |id| abd.server_ids().filter(|server| talks(world, id, *server)).count();
+    let servers_reached = |id| abd.server_ids().filter(|server| can_talk(world, id, *server)).count();
     let awake_clients = || abd.client_ids().filter(|id| is_awake(world, *id));
     let Some(least) = awake_clients().map(servers_reached).min() else {
         return Outlook::new(None, say!(lang, "No client is running.", "没有客户端在运行。"));

@@ -17,7 +17,7 @@ use engine::protocols::register::{Command, Key, Value};
 use engine::sim::{NodeId, Record, RecordId, What, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Params, Picture, Service};
-use kit::{given, remember, sent, told};
+use kit::{find_in_notes, given, sent, stateful_monitor};
 use litemap::LiteMap;
 
 impl Claims for This {
@@ -42,23 +42,23 @@ impl Claims for This {
             Watch::always("order", Text::new("Never back in time", "不会倒退"), Text::new(
                 "After an operation has returned, later reads have at least its stamp, and later writes have a larger one.",
                 "一个操作返回后，后续读取的版本戳不会比它的小，后续写入的一定比它的大。",
-            ), remember(order)),
+            ), stateful_monitor(order)),
             Watch::always("regular", Text::new("Reads see finished writes", "读得到已完成的写入"), Text::new(
                 "A read is never older than a write that returned before it began. This is the promise of a regular register.",
                 "读到的值不会比读取开始前已返回的写入更旧。这是正则寄存器的保证。",
-            ), remember(regular)),
+            ), stateful_monitor(regular)),
             Watch::always("one-value", Text::new("One stamp, one value", "一个版本戳一个值"), Text::new(
                 "Two different values of a register never have the same stamp.",
                 "同一寄存器的两个不同的值，版本戳一定不同。",
-            ), remember(one_value)),
+            ), stateful_monitor(one_value)),
             Watch::always("grows", Text::new("Stamps only grow", "版本戳只增不减"), Text::new(
                 "The stamp of a server never falls while its disk survives.",
                 "只要磁盘完好，服务器的版本戳就不会变小。",
-            ), remember(grows)).unless(remember(forgot)),
+            ), stateful_monitor(grows)).unless(stateful_monitor(forgot)),
             Watch::always("written", Text::new("No invented values", "不会凭空出现值"), Text::new(
                 "A read returns only a value that some client has begun to write.",
                 "读到的值一定是某个客户端已经开始写入的值。",
-            ), remember(written)),
+            ), stateful_monitor(written)),
             Watch::sometimes("wrote-back", Text::new("A read writes", "读取也会写"), Text::new(
                 "The write-back of a read changes a server.",
                 "读取的回写改变了一台服务器。",
@@ -66,7 +66,7 @@ impl Claims for This {
             Watch::sometimes("overtaken", Text::new("A value arrives late", "迟到的值"), Text::new(
                 "A server confirms a stamp that is older than its own.",
                 "服务器确认了一个比自己所存的更旧的版本戳。",
-            ), sometimes(|_, records| told(records, |id, note| {
+            ), sometimes(|_, records| find_in_notes(records, |id, note| {
                 matches!(note, Note::Overtaken(_)).then(|| text!("S{id} kept its newer value.", "S{id} 保留了较新的值。"))
             }))),
             Watch::eventually("ends", Text::new("Operations end", "操作终会结束"), Text::new(
@@ -221,7 +221,7 @@ pub fn written(values: &mut LiteMap<(Value, Key), ()>, _: &World<Abd>, records: 
 
 /// Hits when a read's write-back changes a server.
 pub fn wrote_back(world: &World<Abd>, records: &[Record<Abd>]) -> Option<Text> {
-    told(records, |id, note| {
+    find_in_notes(records, |id, note| {
         let Note::Replaced(sender, key, new) = *note else {
             return None;
         };

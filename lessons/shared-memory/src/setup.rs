@@ -61,6 +61,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "read", search_settings: ["write_every_ms" = 200] {
         line "majority" => { role: Needed, if_left_out: Variant::FirstAnswer }

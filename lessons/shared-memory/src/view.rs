@@ -17,7 +17,7 @@ use engine::sim::{NodeId, World};
 use kit::register::queue_row;
 use kit::scene::{Column, NodeTable, Pictogram, SceneSet, Shape, Tint, Zone};
 use kit::session::{Lesson, NodeFacts, Params, Picture, ViewRow};
-use kit::{arc, disk_row, is_down, joined, memory_row, row_if};
+use kit::{disk_row, is_down, joined, memory_row, row_if, timer_arc};
 
 /// The stage has room for this many quorums.
 const SETS_MAX: usize = 3;
@@ -85,7 +85,7 @@ pub fn facts(world: &World<Abd>, id: NodeId, lang: Lang, facts: &mut NodeFacts) 
     facts
         .shape(Shape::Square)
         .tint(client_colour(world.protocol(), id))
-        .timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Resend)));
+        .timer(world.slot(id).and_then(|slot| timer_arc(slot, &Timer::Resend)));
     facts.role(client_status(world, id, lang));
 }
 

@@ -8,7 +8,7 @@ use crate::words::{name, time};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId, World};
 use kit::session::Outlook;
-use kit::{hears, is_awake, talks};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// The links on which an order needs an answer, each with the smaller node id first.
 pub const CALLS: [(NodeId, NodeId); 5] =
@@ -49,7 +49,7 @@ fn about_orders(world: &World<Tracing>, lang: Lang) -> String {
     };
     if let Some(who) = names_where(world, lang, &is_missing) {
         say!(lang, "Without {who}, new orders cannot succeed.", "没有 {who}，新订单无法成功。")
-    } else if let Some((a, b)) = link_where(&|a, b| !talks(world, a, b)) {
+    } else if let Some((a, b)) = link_where(&|a, b| !can_talk(world, a, b)) {
         say!(
             lang,
             "{} and {} cannot talk, so new orders cannot succeed.",
@@ -83,12 +83,12 @@ fn about_orders(world: &World<Tracing>, lang: Lang) -> String {
 /// Describes what becomes of new orders, and then whatever can lose or misplace their spans.
 pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
     let mut sentence = about_orders(world, lang);
-    if is_awake(world, ORDERS) && (!hears(world, ORDERS, WORKER) || makes_errors(world, WORKER)) {
+    if is_awake(world, ORDERS) && (!can_deliver(world, ORDERS, WORKER) || makes_errors(world, WORKER)) {
         sentence += lang.pick(" W's jobs may never be done.", "W 的后台任务可能完不成。");
     }
     let length_about_orders = sentence.len();
     for collector in world.ids().filter(|id| matches!(*id, COLLECTOR | SECOND)) {
-        let is_cut_off = |id: NodeId| is_service(id) && is_awake(world, id) && !hears(world, id, collector);
+        let is_cut_off = |id: NodeId| is_service(id) && is_awake(world, id) && !can_deliver(world, id, collector);
         if !is_awake(world, collector) {
             sentence += &say!(lang, " {} cannot collect spans now.", "{} 现在无法收集跨度。", name(collector));
         } else if let Some(who) = names_where(world, lang, &is_cut_off) {
@@ -120,7 +120,7 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
 /// The label of one side of a partition: how many services can reach its collector.
 pub fn side(world: &World<Tracing>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let services_heard_by =
-        |collector| world.protocol().service_ids().filter(|id| hears(world, *id, collector)).count();
+        |collector| world.protocol().service_ids().filter(|id| can_deliver(world, *id, collector)).count();
     match nodes.iter().find(|id| matches!(**id, COLLECTOR | SECOND)) {
         Some(collector) => Some(say!(
             lang,

@@ -18,7 +18,9 @@ use engine::i18n::Text;
 use engine::sim::{Record, What, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service, Traffic};
-use kit::{Setting, flight_scan, given, noted, progress, remember, remember_notes, seen, sent};
+use kit::{
+    Setting, event_monitor, flight_scan, given, noted, progress_monitor, sent, stateful_monitor, stateful_note_monitor,
+};
 
 impl Claims for TracingLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -75,14 +77,14 @@ fn optional_properties() -> [Watch<Tracing>; 2] {
                 "A service records a span only if its caller, whose rate is at least as high, records the call.",
                 "调用方的采样率不低于被调用方；只有调用方记录了调用，被调用方才记录跨度。",
             ),
-            remember(nested),
+            stateful_monitor(nested),
         )
-        .unless(remember_notes(forgotten_call)),
+        .unless(stateful_note_monitor(forgotten_call)),
         Watch::sometimes(
             "child-early",
             Text::new("Work before the call", "处理早于调用"),
             early.clone(),
-            seen::<Tracing>(early, |world, records| collects(records) && begins_early(world)),
+            event_monitor::<Tracing>(early, |world, records| collects(records) && begins_early(world)),
         ),
     ]
 }
@@ -109,11 +111,11 @@ fn sampling_properties() -> Vec<Watch<Tracing>> {
         Watch::always("one-decision", Text::new("A trace is kept or not", "调用链要么保留，要么不保留"), Text::new(
             "Within 64 decisions, the collector never keeps one part of a trace and throws another away.",
             "在 64 次决定之内，收集器不会保留一条调用链的一部分，却舍弃另一部分。",
-        ), remember(one_decision)),
+        ), stateful_monitor(one_decision)),
         Watch::sometimes("error-unseen", Text::new("An error goes unseen", "错误没有留下记录"), Text::new(
             "A request of the user fails, and nobody has recorded it.",
             "用户的一个请求失败了，而没有谁记录它。",
-        ), seen::<Tracing>(Text::new(
+        ), event_monitor::<Tracing>(Text::new(
             "A request of the user has failed, and nobody has recorded it.",
             "用户的一个请求失败了，而没有谁记录它。",
         ), |_, records| fails_unrecorded(records))),
@@ -126,7 +128,7 @@ fn full_recording_properties() -> Vec<Watch<Tracing>> {
         Watch::eventually("whole", Text::new("Traces become whole", "调用链终会完整"), Text::new(
             "After the last fault, the collector gets every span of an order.",
             "最后一次故障之后，收集器会得到某个订单的全部跨度。",
-        ), progress(trace_completed)),
+        ), progress_monitor(trace_completed)),
     ]
 }
 
@@ -136,15 +138,15 @@ fn common_properties() -> Vec<Watch<Tracing>> {
         Watch::always("one-trace", Text::new("One request, one trace", "一个请求，一条调用链"), Text::new(
             "Every span has the trace id of the span that has caused it.",
             "每个跨度的 trace id，都与引起它的跨度相同。",
-        ), remember(one_trace)).unless(remember_notes(forgotten_call)),
+        ), stateful_monitor(one_trace)).unless(stateful_note_monitor(forgotten_call)),
         Watch::always("parent-known", Text::new("The parent is the cause", "父跨度就是起因"), Text::new(
             "Every span names as its parent the very call that has caused it.",
             "每个跨度所记的父跨度，正是引起它的那次调用。",
-        ), remember(parent_known)).unless(remember_notes(forgotten_call)),
+        ), stateful_monitor(parent_known)).unless(stateful_note_monitor(forgotten_call)),
         Watch::always("sampled", Text::new("All record, or none", "要么都记录，要么都不记录"), Text::new(
             "A service records its span exactly if the caller has recorded the call.",
             "当且仅当调用方记录了这次调用时，服务才记录自己的跨度。",
-        ), remember(sampled)).unless(remember_notes(forgotten_call)),
+        ), stateful_monitor(sampled)).unless(stateful_note_monitor(forgotten_call)),
         Watch::always("from-arrival", Text::new("The queue counts", "排队时间计算在内"), Text::new(
             "A span begins when the request arrives, and not when the work does.",
             "跨度从请求到达时开始，而不是从处理时开始。",
@@ -152,18 +154,18 @@ fn common_properties() -> Vec<Watch<Tracing>> {
         Watch::always("true-durations", Text::new("True durations", "时长真实"), Text::new(
             "A span is as long as the time that has really passed at its service, even if the clock was set meanwhile.",
             "跨度的时长等于服务上实际经过的时间，即使其间时钟被拨动过。",
-        ), remember(true_durations)).unless(remember(untimed)),
+        ), stateful_monitor(true_durations)).unless(stateful_monitor(untimed)),
         Watch::sometimes("queue", Text::new("Somebody waits", "有请求在排队"), Text::new(
             "An order waits in the queue of the database.",
             "一个订单在数据库的队列中等待。",
-        ), seen::<Tracing>(Text::new(
+        ), event_monitor::<Tracing>(Text::new(
             "An order waits in the queue of the database.",
             "一个订单在数据库的队列中等待。",
         ), |world, _| waits_at_database(world))),
         Watch::sometimes("hole", Text::new("A hole in a trace", "调用链有缺口"), Text::new(
             "The collector has a span whose parent is lost.",
             "收集器有某个跨度，而它的父跨度已经丢失。",
-        ), remember(|holes: &mut Holes, world, _| holes.exist(world).then(|| Text::new(
+        ), stateful_monitor(|holes: &mut Holes, world, _| holes.exist(world).then(|| Text::new(
             "The collector has a span whose parent is lost.",
             "收集器有某个跨度，而它的父跨度已经丢失。",
         )))),

@@ -74,6 +74,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "receive" {
         line "arrival" => { role: Needed, if_left_out: Variant::QueueUntraced }

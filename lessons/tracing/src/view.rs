@@ -17,7 +17,7 @@ use engine::i18n::Lang;
 use engine::sim::{InFlight, NodeId, World};
 use kit::scene::{Chart, NodeKind, Pictogram, Tint, Zone};
 use kit::session::{Backdrop, Lesson, Params, Past, Picture, ReadSpans, Sampling};
-use kit::{key_of, number};
+use kit::{count_as_u32, key_of};
 
 /// The colour of the collector and of trace IDs.
 const COLLECTED: Tint = Tint(5);
@@ -85,7 +85,7 @@ impl Picture for TracingLesson {
         let remark = remark::remark(world, &remark::drawn_spans(world), Lang::En);
         // A wiped service repeats its IDs, so the key includes the whole of the newest span.
         key_of(&(
-            number(stored(world).len()),
+            count_as_u32(stored(world).len()),
             stored(world).last(),
             headers(world),
             adjusts(world),

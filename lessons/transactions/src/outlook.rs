@@ -5,7 +5,7 @@ use crate::queries::{World, banks, coordinator, coordinator_is_down, disk};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::session::Outlook;
-use kit::{is_awake, joined, talks};
+use kit::{can_talk, is_awake, joined};
 
 pub fn outlook(world: &World, lang: Lang) -> Outlook {
     let (protocol, coordinator_id) = (world.protocol(), coordinator(world));
@@ -32,9 +32,9 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
         joined(banks(world).filter(|id| is(*id)).map(|id| format!("B{id}")), lang.pick(", ", "、"))
     };
     let (all, clients) = (protocol.banks, protocol.clients);
-    let banks_reached = banks(world).filter(|id| talks(world, coordinator_id, *id)).count();
-    let clients_reached = (0..clients).filter(|index| talks(world, coordinator_id, protocol.client(*index))).count();
-    let unreachable = names_of_banks(&|id| !talks(world, coordinator_id, id));
+    let banks_reached = banks(world).filter(|id| can_talk(world, coordinator_id, *id)).count();
+    let clients_reached = (0..clients).filter(|index| can_talk(world, coordinator_id, protocol.client(*index))).count();
+    let unreachable = names_of_banks(&|id| !can_talk(world, coordinator_id, id));
     let is_frozen = |id| disk(world, id).frozen;
     let banks_ask = protocol.mode == Mode::ThreePhase || (protocol.mode == Mode::TwoPhase && protocol.help);
     let misses_a_bank = banks_reached < usize::from(all);
@@ -58,7 +58,7 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
             "已冻结的账户（{}）拒绝新的转账。",
             names_of_banks(&is_frozen)
         ),
-        false if banks_ask && !banks(world).all(|one| banks(world).all(|other| talks(world, one, other))) => say!(
+        false if banks_ask && !banks(world).all(|one| banks(world).all(|other| can_talk(world, one, other))) => say!(
             lang,
             "Transfers can commit, but some banks cannot ask each other.",
             "转账可以提交，但有些银行无法互相询问。"

@@ -30,7 +30,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{Input, LossReason, MessageFault, Micros, NodeId, Power, Random, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Picture};
-use kit::{data_loss, given, notes, progress, remember, told};
+use kit::{data_loss, find_in_notes, given, notes, progress_monitor, stateful_monitor};
 use litemap::LiteMap;
 
 impl Claims for This {
@@ -92,10 +92,10 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
                 "The banks, the coordinator and the reply to the client agree on the outcome of each transaction.",
                 "对每个事务的结果，各银行、协调者以及给客户端的答复都一致。",
             ),
-            remember(atomic),
+            stateful_monitor(atomic),
         )
-        .with_goal(remember(atomic_by_number))
-        .regardless(remember(atomic_without_exemptions))
+        .with_goal(stateful_monitor(atomic_by_number))
+        .regardless(stateful_monitor(atomic_without_exemptions))
         .unless(stateless(broken_assumption)),
         Watch::always(
             "all-yes",
@@ -104,7 +104,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
                 "A transaction commits only after all of its banks have voted yes.",
                 "所有参与的银行都同意之后，事务才会提交。",
             ),
-            remember(all_yes),
+            stateful_monitor(all_yes),
         ),
         Watch::always(
             "money",
@@ -113,16 +113,16 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
                 "The balances and the pending bookings always add up to 100 per bank.",
                 "余额与在途金额之和，始终等于银行数乘以 100。",
             ),
-            remember(money),
+            stateful_monitor(money),
         )
-        .with_goal(remember(money_by_number))
-        .regardless(remember(money_without_exemptions))
+        .with_goal(stateful_monitor(money_by_number))
+        .regardless(stateful_monitor(money_without_exemptions))
         .unless(stateless(broken_assumption)),
         Watch::always(
             "audit-adds-up",
             name("Audits add up", "对账无误"),
             Text::new("Every successful audit finds all the money.", "每次成功的对账都得到正确的总额。"),
-            remember(audit),
+            stateful_monitor(audit),
         )
         .unless(stateless(broken_assumption)),
         Watch::always(
@@ -132,7 +132,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
                 "A saga ends with every step booked once, or with no net booking. Nothing is booked later.",
                 "Saga 结束时，要么每一步恰好记账一次，要么全部抵消；此后不再记账。",
             ),
-            remember(settled),
+            stateful_monitor(settled),
         ),
         Watch::sometimes(
             "blocked",
@@ -141,7 +141,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
                 "The coordinator is down, and all banks of a transaction are in doubt.",
                 "协调者宕机，而某个事务的所有银行都存疑。",
             ),
-            remember(blocked),
+            stateful_monitor(blocked),
         ),
         Watch::sometimes(
             "helped",
@@ -156,7 +156,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
                 "One bank commits a transaction, and another aborts it.",
                 "同一个事务，一家银行提交，另一家却中止。",
             ),
-            remember(two_outcomes),
+            stateful_monitor(two_outcomes),
         ),
         Watch::sometimes(
             "half-seen",
@@ -171,15 +171,15 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
                 "After the last fault is repaired, no bank stays in doubt.",
                 "故障全部恢复之后，所有银行都不再存疑。",
             ),
-            progress(at_rest),
+            progress_monitor(at_rest),
         ),
         Watch::eventually(
             "ended",
             Text::new("Sagas end", "Saga 终将结束"),
             Text::new("After the last fault is repaired, every saga ends.", "故障全部恢复之后，每个 Saga 都会结束。"),
-            progress(at_rest),
+            progress_monitor(at_rest),
         )
-        .except_while(remember(forgotten_saga)),
+        .except_while(stateful_monitor(forgotten_saga)),
     ]
 }
 
@@ -374,7 +374,7 @@ pub fn wrong_audit(world: &World, records: &[Record]) -> Option<Text> {
 }
 
 fn wrong_sum(records: &[Record], expected: i32, is_checked: &dyn Fn(Tx) -> bool) -> Option<Text> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         Note::Told(tx, Reply::Sum(sum)) if sum != expected && is_checked(tx) => {
             Some(text!("An audit found {sum} instead of {expected}.", "对账得到 {sum}，而不是 {expected}。"))
         }
@@ -467,7 +467,7 @@ fn blocked(transfers: &mut Transfers, world: &World, records: &[Record]) -> Opti
 }
 
 pub fn helped(_: &World, records: &[Record]) -> Option<Text> {
-    let id = told(records, |id, note| matches!(note, Note::Helped(_)).then_some(id))?;
+    let id = find_in_notes(records, |id, note| matches!(note, Note::Helped(_)).then_some(id))?;
     Some(text!("B{id} learned the outcome from another bank.", "B{id} 从另一家银行得知了结果。"))
 }
 

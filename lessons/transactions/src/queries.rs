@@ -2,7 +2,7 @@
 
 use crate::protocol::{Disk, Node, Note, OPENING_BALANCE, Round, State, Transactions, Tx};
 use engine::sim::{self, NodeId};
-use kit::{is_down, told};
+use kit::{find_in_notes, is_down};
 
 pub type World = sim::World<Transactions>;
 pub type Record = sim::Record<Transactions>;
@@ -48,7 +48,7 @@ pub fn bank_in_state(world: &World, tx: Tx, state: State) -> Option<NodeId> {
 
 /// The record that a bank wrote in this step.
 pub fn bank_wrote(world: &World, records: &[Record]) -> Option<(NodeId, Tx, State)> {
-    told(records, |id, note| match *note {
+    find_in_notes(records, |id, note| match *note {
         Note::Wrote(tx, state) if id != coordinator(world) => Some((id, tx, state)),
         _ => None,
     })

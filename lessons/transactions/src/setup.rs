@@ -80,6 +80,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "commit", search_settings: ["latency_ms" = 400, "doubt_ms" = 50] {
         line "all" => { role: Needed, if_left_out: Variant::MajorityCommits }

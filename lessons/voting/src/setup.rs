@@ -124,6 +124,7 @@ broken! {
     }
 }
 
+// The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     rule "update" {
         line "silent" => { role: Wrong, if_included: quorum::Variant::SilenceAgrees }

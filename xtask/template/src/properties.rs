@@ -8,7 +8,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Params};
-use kit::{notes, remember};
+use kit::{notes, stateful_monitor};
 use std::collections::BTreeSet;
 
 impl Claims for MyProtocolLesson {
@@ -23,7 +23,7 @@ impl Claims for MyProtocolLesson {
             Kind::Always,
             Text::new("Once", "只有一次"),
             Text::new("No number is taken twice.", "任何数字都不会被接收两次。"),
-            remember(taken_twice),
+            stateful_monitor(taken_twice),
         )]
     }
 }

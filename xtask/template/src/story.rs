@@ -8,7 +8,7 @@ use crate::protocol::{MyProtocol, Next, RECEIVER, SENDER};
 use crate::tasks;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
-use kit::hears;
+use kit::can_deliver;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Teaching};
 
@@ -22,7 +22,7 @@ impl Teaching for MyProtocolLesson {
     const EXPERIMENTS: &'static [Experiment] = &crate::experiment::EXPERIMENTS;
 
     fn outlook(world: &World<MyProtocol>, lang: Lang) -> Option<Outlook> {
-        let sentence = match hears(world, SENDER, RECEIVER) {
+        let sentence = match can_deliver(world, SENDER, RECEIVER) {
             true => say!(lang, "A's numbers can reach B.", "A 的数字能到达 B。"),
             false => say!(lang, "No number can reach B now.", "现在没有数字能到达 B。"),
         };

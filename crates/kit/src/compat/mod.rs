@@ -5,6 +5,7 @@ pub mod cuts;
 pub mod labels;
 pub mod positional;
 mod positional_macros;
+pub mod renamed;
 pub mod values;
 
 use crate::entry::{Opening, first_run};

@@ -3,7 +3,7 @@
 
 use crate::scene::{Form, Point, Spot, Subject, Tint, Zone};
 use crate::session::experiment::{Series, Theory};
-use crate::session::story::Card;
+use crate::session::story::{Card, Script};
 use crate::session::{Prediction, Seen};
 use crate::sweep::Formula;
 use engine::i18n::{Lang, Text};
@@ -54,6 +54,11 @@ impl Zone {
 
 #[doc(hidden)]
 impl<P: Protocol> Card<P> {
+    /// Use [`Self::waits_for_message`].
+    pub const fn catching(self) -> Self {
+        self.waits_for_message()
+    }
+
     /// Use [`Self::fast_forward`].
     pub const fn skimmed(self) -> Self {
         self.fast_forward()
@@ -75,5 +80,13 @@ impl<P: Protocol> Seen<'_, P> {
     /// Use [`Self::once_card_reached`].
     pub fn at_end(&self, subject: Subject) -> Option<Subject> {
         self.once_card_reached(subject)
+    }
+}
+
+#[doc(hidden)]
+impl<P: Protocol> Script<P> {
+    /// Use [`Self::demonstration_only`].
+    pub const fn demonstration(self, gives_away: &'static [&'static str], leads_to: &'static [&'static str]) -> Self {
+        self.demonstration_only().gives_away_tasks(gives_away).recommends_tasks(leads_to)
     }
 }

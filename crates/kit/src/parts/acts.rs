@@ -21,7 +21,7 @@ pub fn restarted<P: Protocol>(_: &World<P>, records: &[Record<P>]) -> bool {
 }
 
 /// How many of these nodes a node can talk with both ways, itself included.
-pub fn reach<P: Protocol>(world: &World<P>, id: NodeId, nodes: impl Iterator<Item = NodeId>) -> usize {
+pub fn count_reachable<P: Protocol>(world: &World<P>, id: NodeId, nodes: impl Iterator<Item = NodeId>) -> usize {
     let network = world.network();
     let open = |other: &NodeId| {
         let talks = network.cut(id, *other).is_none() && network.cut(*other, id).is_none();
@@ -96,13 +96,13 @@ pub fn is_awake<P: Protocol>(world: &World<P>, id: NodeId) -> bool {
 }
 
 /// Whether a message can get from one node to another: both are awake, and the link is not cut and does not lose all.
-pub fn hears<P: Protocol>(world: &World<P>, from: NodeId, to: NodeId) -> bool {
+pub fn can_deliver<P: Protocol>(world: &World<P>, from: NodeId, to: NodeId) -> bool {
     let network = world.network();
     let is_open = || network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < 1_000_000;
     is_awake(world, from) && is_awake(world, to) && (from == to || is_open())
 }
 
 /// Whether two nodes hear each other.
-pub fn talks<P: Protocol>(world: &World<P>, one: NodeId, other: NodeId) -> bool {
-    hears(world, one, other) && hears(world, other, one)
+pub fn can_talk<P: Protocol>(world: &World<P>, one: NodeId, other: NodeId) -> bool {
+    can_deliver(world, one, other) && can_deliver(world, other, one)
 }

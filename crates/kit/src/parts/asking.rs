@@ -91,6 +91,6 @@ pub fn each_asks<R: Clone, const N: usize>(
 }
 
 /// A text that is put together in each language.
-pub fn both(say: impl Fn(Lang) -> String) -> Text {
+pub fn bilingual(say: impl Fn(Lang) -> String) -> Text {
     Text::made(say(Lang::En), say(Lang::Zh))
 }

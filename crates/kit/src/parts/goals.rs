@@ -2,7 +2,7 @@
 //! a common misconception.
 
 use super::monitors::Remember;
-use super::{Setting, lasting, seen};
+use super::{Setting, event_monitor, lasting};
 use crate::session::{Claims, Params, Teaching};
 use engine::checks::{Kind, Monitor, Watch};
 use engine::i18n::Text;
@@ -41,7 +41,7 @@ pub fn solves<L: Teaching>(id: &'static str, task: &str) -> Watch<L::P> {
 
 /// A monitor that hits at a step for which `condition` is true.
 pub fn when<P: Protocol>(condition: fn(&World<P>, &[Record<P>]) -> bool) -> impl Monitor<P> {
-    seen(Text::new("", ""), condition)
+    event_monitor(Text::new("", ""), condition)
 }
 
 /// Like [`when`], but `condition` also gets a value that it keeps between steps.

@@ -1,7 +1,7 @@
 //! Values in a line of text, and lists that hold each value once.
 
 /// Several values in one text; empty when there are none.
-pub fn strung(values: impl IntoIterator<Item = String>, between: &str) -> String {
+pub fn join_with(values: impl IntoIterator<Item = String>, between: &str) -> String {
     let values: Vec<String> = values.into_iter().collect();
     values.join(between)
 }
@@ -19,8 +19,8 @@ mod tests {
 
     #[test]
     fn values_are_strung_in_order() {
-        assert_eq!(strung([], ", "), "");
-        assert_eq!(strung(["b", "a"].map(str::to_owned), ", "), "b, a");
+        assert_eq!(join_with([], ", "), "");
+        assert_eq!(join_with(["b", "a"].map(str::to_owned), ", "), "b, a");
     }
 
     #[test]

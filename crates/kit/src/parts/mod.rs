@@ -22,23 +22,23 @@ mod tables;
 mod worlds;
 
 pub use acts::{
-    ask, client_crash, crash, crash_role, crashed, everybody_runs, hears, is_awake, reach, restart_somebody, restarted,
-    talks, torn_writes, wiped,
+    ask, can_deliver, can_talk, client_crash, count_reachable, crash, crash_role, crashed, everybody_runs, is_awake,
+    restart_somebody, restarted, torn_writes, wiped,
 };
-pub use asking::{NO, Question, YES, both, each_asks, no_or_yes};
+pub use asking::{NO, Question, YES, bilingual, each_asks, no_or_yes};
 pub use boxes::boxed;
 pub use checklist::{Checklist, LineKind, Lines, Memory};
 pub use goals::{breaks, goal, solves, when, when_lasting, when_remembered};
 pub use histories::judged_counter;
-pub use lists::{add_once, strung};
+pub use lists::{add_once, join_with};
 pub use monitors::{
-    PropertyRow, data_loss, flight_scan, is_down, lasting, noted, notes, progress, property, remember, remember_notes,
-    seen, settles, told,
+    PropertyRow, data_loss, event_monitor, find_in_notes, flight_scan, is_down, lasting, noted, notes,
+    progress_monitor, property, settles, stateful_monitor, stateful_note_monitor,
 };
 pub use odds::{at_least, choose, exactly};
-pub use options::{named, option_of, running};
-pub use records::{answers, inputs, is_well, sent};
-pub use rows::{NOBODY, arc, blank, disk_row, down, joined, key_of, memory_row, number, row};
+pub use options::{node_option_index, node_options, running};
+pub use records::{answers, inputs, runs_at_full_speed, sent};
+pub use rows::{NOBODY, blank, count_as_u32, disk_row, down, joined, key_of, memory_row, row, timer_arc};
 pub(crate) use settings::is_same;
 pub use settings::{Setting, by_name, joined as joined_settings, position, total};
 pub use shapes::{badged, glyph, row_if, spot};

@@ -23,11 +23,14 @@ pub fn notes<P: Protocol>(records: &[Record<P>]) -> impl Iterator<Item = (NodeId
 
 /// Whether any note of a step satisfies `predicate`.
 pub fn noted<P: Protocol>(records: &[Record<P>], predicate: impl Fn(NodeId, &P::Note) -> bool) -> bool {
-    told(records, |node, note| predicate(node, note).then_some(())).is_some()
+    find_in_notes(records, |node, note| predicate(node, note).then_some(())).is_some()
 }
 
 /// Like `find_map` over a step's notes: the first `Some` that `extract` returns.
-pub fn told<P: Protocol, T>(records: &[Record<P>], extract: impl Fn(NodeId, &P::Note) -> Option<T>) -> Option<T> {
+pub fn find_in_notes<P: Protocol, T>(
+    records: &[Record<P>],
+    extract: impl Fn(NodeId, &P::Note) -> Option<T>,
+) -> Option<T> {
     // A plain loop: it runs after every step, also in the page, which is compiled for size.
     for record in records {
         if let What::Noted { node, note } = &record.what
@@ -51,7 +54,7 @@ pub fn data_loss<P: Protocol>(world: &World<P>, records: &[Record<P>]) -> Option
 }
 
 /// A monitor that hits, with `text`, at each step that satisfies `predicate`.
-pub fn seen<P: Protocol>(
+pub fn event_monitor<P: Protocol>(
     text: Text,
     predicate: impl Fn(&World<P>, &[Record<P>]) -> bool + Clone + 'static,
 ) -> impl Monitor<P> {
@@ -62,13 +65,15 @@ pub fn seen<P: Protocol>(
 type Observe<P, M> = fn(&mut M, &World<P>, &[Record<P>]) -> Option<Text>;
 
 /// A monitor whose hits come from a function with a memory of earlier steps.
-pub fn remember<P: Protocol, M: Default + Clone + Hash + 'static>(observe: Observe<P, M>) -> impl Monitor<P> {
+pub fn stateful_monitor<P: Protocol, M: Default + Clone + Hash + 'static>(observe: Observe<P, M>) -> impl Monitor<P> {
     Remember { memory: M::default(), observe }
 }
 
-/// Like [`remember`], but steps without notes may be skipped: see [`Monitor::NEEDS_NOTES`].
-pub fn remember_notes<P: Protocol, M: Default + Clone + Hash + 'static>(observe: Observe<P, M>) -> impl Monitor<P> {
-    NotesOnly(remember(observe))
+/// Like [`stateful_monitor`], but steps without notes may be skipped: see [`Monitor::NEEDS_NOTES`].
+pub fn stateful_note_monitor<P: Protocol, M: Default + Clone + Hash + 'static>(
+    observe: Observe<P, M>,
+) -> impl Monitor<P> {
+    NotesOnly(stateful_monitor(observe))
 }
 
 #[derive(Clone, Hash)]
@@ -149,7 +154,7 @@ impl<P: Protocol> Monitor<P> for Lasting<P> {
 
 /// A liveness monitor. It hits when `seen` finds progress in a step, and starts over after each fault or repair. If
 /// `seen` looks only at the world, the property counts as met only while `seen` finds something.
-pub fn progress<P: Protocol>(seen: fn(&World<P>, &[Record<P>]) -> Option<Text>) -> impl Monitor<P> {
+pub fn progress_monitor<P: Protocol>(seen: fn(&World<P>, &[Record<P>]) -> Option<Text>) -> impl Monitor<P> {
     Progress { last_fault: None, seen }
 }
 

@@ -27,7 +27,7 @@ pub fn inputs<P: Protocol>(records: &[Record<P>]) -> impl Iterator<Item = &Input
 }
 
 /// Whether a node runs at full speed.
-pub fn is_well<P: Protocol>(world: &World<P>, id: NodeId) -> bool {
+pub fn runs_at_full_speed<P: Protocol>(world: &World<P>, id: NodeId) -> bool {
     let slot = world.slot(id);
     slot.is_some_and(|slot| slot.power == Power::Up && slot.slow == Micros::ZERO)
 }

@@ -27,7 +27,7 @@ pub fn blank(shape: Shape) -> Glance {
 }
 
 /// The arc of a timer of a node, while the timer is armed.
-pub fn arc<P: Protocol>(slot: &Slot<P>, timer: &P::Timer) -> Option<TimerArc> {
+pub fn timer_arc<P: Protocol>(slot: &Slot<P>, timer: &P::Timer) -> Option<TimerArc> {
     let armed = slot.timers.get(timer)?;
     Some(TimerArc { armed_at: armed.armed_at, fire_at: armed.fire_at })
 }
@@ -59,7 +59,7 @@ pub fn joined(values: impl IntoIterator<Item = String>, between: &str) -> String
 }
 
 /// How many there are, as a count of a scene.
-pub fn number(count: usize) -> u32 {
+pub fn count_as_u32(count: usize) -> u32 {
     u32::try_from(count).unwrap_or(u32::MAX)
 }
 

@@ -10,7 +10,7 @@ use engine::sim::{Input, Micros, World};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{Question, ask, everybody_runs, given, noted, on_note, told, track};
+use kit::{Question, ask, everybody_runs, find_in_notes, given, noted, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "causal",
@@ -87,7 +87,7 @@ fn p2_answers(_: &World<Broadcast>, step: Step) -> bool {
 }
 
 fn first_at_p3(_: &World<Broadcast>, step: Step) -> Option<usize> {
-    told(step, |id, note| match note {
+    find_in_notes(step, |id, note| match note {
         Note::Shown(entry) | Note::Held(entry) if id == P3 => match entry.kind {
             Kind::Question if entry.author == P1 => Some(QUESTION_FIRST),
             _ => is_answer(entry).then_some(ANSWER_FIRST),
@@ -101,7 +101,7 @@ fn is_answer(entry: &Entry) -> bool {
 }
 
 fn fate_of_answer(_: &World<Broadcast>, step: Step) -> Option<usize> {
-    told(step, |id, note| match note {
+    find_in_notes(step, |id, note| match note {
         Note::Shown(entry) if id == P3 && is_answer(entry) => Some(SHOWN_AT_ONCE),
         Note::Held(entry) if id == P3 && is_answer(entry) => Some(HELD_BACK),
         _ => None,

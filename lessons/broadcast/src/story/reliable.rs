@@ -8,7 +8,9 @@ use engine::i18n::Text;
 use engine::sim::{Input, Micros, World};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction};
-use kit::{NO, Question, YES, ask, crash, everybody_runs, given, is_down, no_or_yes, noted, on_note, told, track};
+use kit::{
+    NO, Question, YES, ask, crash, everybody_runs, find_in_notes, given, is_down, no_or_yes, noted, on_note, track,
+};
 
 pub const SCRIPT: Script = Script::new(
     "reliable",
@@ -82,7 +84,7 @@ fn p3_relays(_: &World<Broadcast>, step: Step) -> bool {
 
 fn fate_of_copy(world: &World<Broadcast>, step: Step) -> Option<usize> {
     let is_repeat = |entry: &Entry| chat(world, P2).iter().filter(|it| *it == entry).count() > 1;
-    told(step, |id, note| match note {
+    find_in_notes(step, |id, note| match note {
         Note::Shown(entry) if id == P2 && is_repeat(entry) => Some(SHOWN_AGAIN),
         Note::Ignored(_) if id == P2 => Some(IGNORED),
         _ => None,

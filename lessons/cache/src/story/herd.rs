@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{NO, Question, YES, everybody_runs, given, no_or_yes, on_note, told, track};
+use kit::{NO, Question, YES, everybody_runs, find_in_notes, given, no_or_yes, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "herd",
@@ -89,7 +89,7 @@ fn questions(_: &Params) -> Vec<Prediction<LookAside>> {
         Question::<LookAside>::new("more")
             .asked_when(on_note!(Note::Stored(_)))
             .options(no_or_yes)
-            .answer(|_, step| told(step, yes_if_query))
+            .answer(|_, step| find_in_notes(step, yes_if_query))
             .within(Micros::from_s(2))
             .otherwise(NO),
     ]

@@ -13,7 +13,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{Question, ask, everybody_runs, given, noted, on_note, phrases, told, track};
+use kit::{Question, ask, everybody_runs, find_in_notes, given, noted, on_note, phrases, track};
 
 pub const SCRIPT: Script = Script::new(
     "late-store",
@@ -105,7 +105,7 @@ fn offers_old_price(world: &World<LookAside>, step: Step) -> bool {
 }
 
 fn fate_of_store(world: &World<LookAside>, step: Step) -> Option<usize> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::Stored(it) if *it < price(world) => Some(STORED),
         Note::Refused(it) if *it < price(world) => Some(REFUSED),
         _ => None,

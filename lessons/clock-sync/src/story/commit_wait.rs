@@ -11,7 +11,7 @@ use crate::protocol::{CLIENT, ClockSync, Note, Request, S1, S2, TIME};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, World};
 use kit::session::{Params, Prediction};
-use kit::{Question, answers, ask, everybody_runs, given, noted, on_note, told, track};
+use kit::{Question, answers, ask, everybody_runs, find_in_notes, given, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("commit-wait", track!("Commit wait", "提交等待", ["mode" = "commit"]), CARDS, questions);
@@ -104,7 +104,7 @@ fn begins_first_write(world: &World<ClockSync>, _: Step) -> bool {
 }
 
 fn wait_option(_: &World<ClockSync>, step: Step) -> Option<usize> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::Committed { waited_us, .. } => Some(match *waited_us {
             ..=0 => NO_WAIT,
             1..=50_000 => SHORT_WAIT,

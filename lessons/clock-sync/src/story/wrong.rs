@@ -14,7 +14,7 @@ use engine::sim::{Input, Micros, NodeFault, What, World};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{Question, ask, everybody_runs, given, noted, on_note, told, track};
+use kit::{Question, ask, everybody_runs, find_in_notes, given, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("wrong", track!("Synchronised, and wrong", "同步了，却不准", ["mode" = "sync"]), CARDS, questions)
@@ -125,7 +125,7 @@ fn asks_again_while_wrong(world: &World<ClockSync>, step: Step) -> bool {
 }
 
 fn correction(_: &World<ClockSync>, step: Step) -> Option<usize> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::Synchronised { offset_us, .. } => {
             Some(if ms(*offset_us).abs() > 5 { LARGE_CORRECTION } else { SMALL_CORRECTION })
         }

@@ -15,7 +15,7 @@ use crate::store::{R1, R2, Step, X, Y, copies_agree, is_idle, replica_of, reques
 use engine::protocols::register::Command;
 use engine::sim::{Micros, World};
 use kit::session::{Lesson, Params, Prediction};
-use kit::{NO, Question, YES, everybody_runs, given, no_or_yes, noted, on_note, told, track};
+use kit::{NO, Question, YES, everybody_runs, find_in_notes, given, no_or_yes, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("sessions", track!("Session guarantees", "会话保证", [ALL; "mode" = "eventual"]), CARDS, questions)
@@ -85,7 +85,7 @@ fn writes_after_a_move(world: &World<Store>, step: Step) -> bool {
 }
 
 fn is_accepted_at_once(_: &World<Store>, step: Step) -> Option<usize> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::Waits(..) => Some(NO),
         Note::Accepted(..) => Some(YES),
         _ => None,

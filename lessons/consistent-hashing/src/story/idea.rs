@@ -20,7 +20,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{Question, ask, given, sent, strung, track};
+use kit::{Question, ask, given, join_with, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("idea", track!("The idea", "基本思路", ["scheme" = "idea", "story" = "usual"]), CARDS, questions)
@@ -212,7 +212,7 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
 }
 
 fn handed_over(keys: &[Key], [from, to]: [NodeId; 2], is_ring: bool, lang: Lang) -> String {
-    let keys = strung(keys.iter().map(Key::to_string), lang.pick(", ", "、"));
+    let keys = join_with(keys.iter().map(Key::to_string), lang.pick(", ", "、"));
     match is_ring {
         true => say!(
             lang,

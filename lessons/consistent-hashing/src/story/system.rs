@@ -19,7 +19,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, ask, crashed, given, is_down, noted, on_note, sent, strung, told, track};
+use kit::{Question, ask, crashed, find_in_notes, given, is_down, join_with, noted, on_note, sent, track};
 
 pub const SCRIPT: Script = Script::new(
     "system",
@@ -177,7 +177,7 @@ fn write_with_a_replica_down(world: &World<Ch>, records: &[Record<Ch>]) -> bool 
 /// The option in [`members_or_nobody`] for the node that has just served a read.
 fn who_served(world: &World<Ch>, records: &[Record<Ch>]) -> Option<usize> {
     let served = |id, note: &Note| matches!(note, Note::Served(..)).then_some(id);
-    let id = told(records, served)?;
+    let id = find_in_notes(records, served)?;
     let mut members = ring_now(world)?.members.nodes.iter();
     members.position(|member| *member == id).map(|index| FIRST_MEMBER + index)
 }
@@ -229,7 +229,7 @@ fn explain(played: &Played<Ch>, lang: Lang) -> Vec<Sentence> {
         return Vec::new();
     };
     let others = start.ids().filter(|id| *id != owner && has(start, *id, STORY_KEY));
-    let others = strung(others.map(node_label), lang.pick(" and ", " 和 "));
+    let others = join_with(others.map(node_label), lang.pick(" and ", " 和 "));
     let (mut sentences, mut reads) = (Vec::new(), 0);
     for &record in &played.records {
         let this_record = core::slice::from_ref(record);

@@ -34,7 +34,8 @@ pub const SCRIPT: Script = Script::new(
 .chosen_if(|params| !is_idea_story(params) && is_virtual_nodes_story(params))
 .playground(playground)
 .fallback_pin(middle)
-.demonstration(&[], &["break-points"]);
+.demonstration_only()
+.recommends_tasks(&["break-points"]);
 
 /// The nodes that leave, in order: the fullest, and the one that would get all its keys without virtual nodes.
 const LEAVERS: [NodeId; 2] = [NodeId(3), NodeId(1)];

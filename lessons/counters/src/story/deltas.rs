@@ -27,7 +27,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![fact_of_updated(seen, "slots"), fact_of_updated(seen, "slots").and(count_from_r1(seen))]),
     Card::new("dropped", drops)
         .act(|world| drop_one(world, |from, message| from == R1 && is_nonempty_delta(message)))
-        .catching()
+        .waits_for_message()
         .pins(|seen| vec![seen.message(|it| it.lost), seen.fact(R1, "again")]),
     Card::new("crashed", |world, _| is_down(world, R1))
         .act(|world| crash(world, R1))

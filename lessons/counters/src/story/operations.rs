@@ -24,7 +24,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![fact_of_peers(seen, "applied"), seen.carrying(is_op_ack)]),
     Card::new("ack-lost", drops)
         .act(|world| drop_one(world, |_, message| is_op_ack(message)))
-        .catching()
+        .waits_for_message()
         .pins(|seen| vec![seen.message(|it| it.lost), seen.fact(R1, "acks")]),
     Card::new("twice", on_note!(Note::Duplicate))
         .pins(|seen| {

@@ -11,7 +11,7 @@ use crate::words::{signed, slots};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot};
 use kit::scene::{Fact, Form, Piece, Spot, Tint, Zone};
-use kit::{arc, joined};
+use kit::{joined, timer_arc};
 
 /// The most names or terms that a line lists.
 const LISTED_MAX: usize = 3;
@@ -123,7 +123,7 @@ fn slot_facts(world: &World, disk: &Disk, lang: Lang) -> Vec<Fact> {
 /// The timer of the next round, followed by facts that appear only when a story's card points at them.
 fn gossip_facts(counters: &Counters, (id, slot): (NodeId, &Slot<Counters>), lang: Lang) -> Vec<Fact> {
     use Variant::{Averages, KnownKept, MergeAdds, Overwrites, PlainLww};
-    let timer = arc(slot, &Timer::Gossip).map(Piece::Timer);
+    let timer = timer_arc(slot, &Timer::Gossip).map(Piece::Timer);
     let own = slot.disk.counter.get(slot.disk.identity(id));
     let mut facts = vec![
         Fact::new("round", lang.pick("next round", "下一轮"), timer.into_iter().collect()),

@@ -14,7 +14,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Dot, Fact, Piece, Tint};
 use kit::session::NodeFacts;
-use kit::{NOBODY, arc, disk_row, memory_row};
+use kit::{NOBODY, disk_row, memory_row, timer_arc};
 use raft::protocol::Role;
 
 const MICROS_PER_SECOND: u64 = 1_000_000;
@@ -70,7 +70,7 @@ pub fn facts(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         (Part::Monitor, _) if state::disk(world, id).is_promoted => {
             facts.role(say!(lang, "promoted D2", "已提升 D2"));
         }
-        (Part::Monitor, _) => _ = facts.timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Tick))),
+        (Part::Monitor, _) => _ = facts.timer(world.slot(id).and_then(|slot| timer_arc(slot, &Timer::Tick))),
         (Part::Backup, _) => _ = facts.show_as("orders", orders(lang.pick("orders", "订单"))),
         _ => {}
     }
@@ -192,7 +192,7 @@ fn database(world: &ShopWorld, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
             Role::PreCandidate | Role::Candidate => lang.pick("seeks votes", "正在拉票"),
         };
         facts.role(role).crowned(replica.leads()).tint(if replica.leads() { WARNING } else { DATABASE });
-        facts.timer(world.slot(id).and_then(|slot| arc(slot, &Timer::Raft(raft::protocol::Timer::Election))));
+        facts.timer(world.slot(id).and_then(|slot| timer_arc(slot, &Timer::Raft(raft::protocol::Timer::Election))));
         facts.inspect(|| [disk_row("currentTerm", disk.raft.current_term.to_string())]);
     } else if world.protocol().design.has_standby() {
         let (serves, has_failed_over) = (state::serves(world, id), state::acting_primary(world) != PRIMARY);

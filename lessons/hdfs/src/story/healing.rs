@@ -13,7 +13,9 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, crashed, everybody_runs, given, noted, on_note, restart_somebody, restarted, told, track};
+use kit::{
+    Question, crashed, everybody_runs, find_in_notes, given, noted, on_note, restart_somebody, restarted, track,
+};
 
 pub const SCRIPT: Script =
     Script::new("healing", track!("Losing a node", "失去节点之后", ["story" = "heal"]), CARDS, questions);
@@ -163,7 +165,7 @@ fn needs_differ(world: &Cluster, records: &Records) -> bool {
 }
 
 fn first_copy(world: &Cluster, records: &Records) -> Option<usize> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         Note::Copying(block, _) => Some(if counted(world, block).size() > 1 { MORE_REPLICAS } else { ONE_REPLICA }),
         _ => None,
     })
@@ -174,7 +176,7 @@ fn dead_returns(world: &Cluster, records: &Records) -> bool {
 }
 
 fn first_deleted(world: &Cluster, records: &Records) -> Option<usize> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         Note::Excess(block, id) => {
             Some(if world.protocol().shares_rack(id, counted(world, block)) { SHARES_RACK } else { ALONE_IN_RACK })
         }

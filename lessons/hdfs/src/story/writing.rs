@@ -18,7 +18,10 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, ask, crash, crashed, everybody_runs, given, on_note, restart_somebody, sent, strung, told, track};
+use kit::{
+    Question, ask, crash, crashed, everybody_runs, find_in_notes, given, join_with, on_note, restart_somebody, sent,
+    track,
+};
 
 pub const SCRIPT: Script =
     Script::new("writing", track!("Writing a file", "写入文件", ["story" = "write"]), CARDS, questions)
@@ -163,7 +166,7 @@ fn asks_to_write(world: &Cluster, records: &Records) -> bool {
 }
 
 fn racks_chosen(world: &Cluster, records: &Records) -> Option<usize> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         Note::Placed(_, nodes) => Some(usize::from(world.protocol().racks_of(nodes)) - 1),
         _ => None,
     })
@@ -296,7 +299,7 @@ fn explain(played: &Played<Hdfs>, lang: Lang) -> Vec<Sentence> {
 }
 
 fn listed(nodes: Nodes, lang: Lang) -> String {
-    strung(nodes.map(|id| format!("D{id}")), lang.pick(" and ", "、"))
+    join_with(nodes.map(|id| format!("D{id}")), lang.pick(" and ", "、"))
 }
 
 /// If no holder is `left`, `is_too_soon` says that an earlier crash had not been repaired yet.

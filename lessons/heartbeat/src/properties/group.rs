@@ -6,7 +6,7 @@ use crate::protocol::{Entry, Heartbeat, Message, Note, Status};
 use engine::checks::Watch;
 use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Record, What, World};
-use kit::{is_down, on_note, progress, remember, seen, sent};
+use kit::{event_monitor, is_down, on_note, progress_monitor, sent, stateful_monitor};
 
 #[rustfmt::skip]
 pub fn properties() -> Vec<Watch<Heartbeat>> {
@@ -14,19 +14,19 @@ pub fn properties() -> Vec<Watch<Heartbeat>> {
         Watch::always("own-incarnation", Text::new("No invented incarnations", "化身号不可伪造"), Text::new(
             "No message gives a member a higher incarnation than that member has ever had.",
             "任何消息中某个成员的化身号，都不会高于该成员曾经用过的最大值。",
-        ), remember(invented_incarnation)),
+        ), stateful_monitor(invented_incarnation)),
         Watch::always("view-grows", Text::new("Lists never go back", "成员表不会倒退"), Text::new(
             "Until a member restarts, it replaces an entry only with a higher incarnation, or with a worse status in the same incarnation.",
             "只要成员不重启，它的表项就只会被更高的化身号，或同一化身号下更差的状态取代。",
-        ), remember(regressed_entry)),
+        ), stateful_monitor(regressed_entry)),
         Watch::sometimes("refuted", Text::new("A refutation", "反驳"), Text::new(
             "An accused member raises its incarnation.",
             "被指控的成员提高自己的化身号。",
-        ), seen::<Heartbeat>(Text::new("A member has refuted an accusation.", "一个成员反驳了指控。"), on_note!(Note::Refuted { .. }))),
+        ), event_monitor::<Heartbeat>(Text::new("A member has refuted an accusation.", "一个成员反驳了指控。"), on_note!(Note::Refuted { .. }))),
         Watch::eventually("views-agree", Text::new("All lists are correct", "成员表全部正确"), Text::new(
             "Once the network works and nobody is paused, every list shows running members as alive and crashed members as faulty.",
             "网络恢复且没有成员停顿之后，每张成员表都把运行中的成员记为存活，把崩溃的成员记为故障。",
-        ), progress(|world, _| lists_are_correct(world).then(|| Text::new("Every list matches the truth.", "每张成员表都与事实相符。")))),
+        ), progress_monitor(|world, _| lists_are_correct(world).then(|| Text::new("Every list matches the truth.", "每张成员表都与事实相符。")))),
     ]
 }
 

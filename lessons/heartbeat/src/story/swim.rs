@@ -9,7 +9,7 @@ use engine::sim::{Input, Micros, NodeId, Record, What, World};
 use kit::scene::Subject;
 use kit::session::story::Pins;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, crash, given, inputs, is_down, on_note, restart_somebody, sent, told, track};
+use kit::{Question, crash, find_in_notes, given, inputs, is_down, on_note, restart_somebody, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("swim", track!("No monitor (SWIM)", "不用监控器（SWIM）", ["scheme" = "swim"]), CARDS, questions);
@@ -176,7 +176,7 @@ fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
                     Text::new("neither, within 30 seconds", "30 秒内两者都不发生"),
                 ]
             })
-            .answer(|_, records| told(records, outcome))
+            .answer(|_, records| find_in_notes(records, outcome))
             .within(Micros::from_s(30))
             .otherwise(NEITHER),
     ]

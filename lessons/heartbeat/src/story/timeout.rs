@@ -17,7 +17,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, crash, crashed, given, inputs, is_down, notes, on_note, sent, told, track};
+use kit::{Question, crash, crashed, find_in_notes, given, inputs, is_down, notes, on_note, sent, track};
 
 pub const SCRIPT: Script = Script::new(
     "timeout",
@@ -145,7 +145,7 @@ pub fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
 /// The option for the first node to suspect one that is down.
 fn who_notices(world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Option<usize> {
     let monitor = world.protocol().monitor();
-    told(records, |id, note| match note {
+    find_in_notes(records, |id, note| match note {
         Note::Suspected { node } if is_down(world, *node) => {
             let is_monitor = id >= monitor;
             Some(if is_monitor { MONITOR_NOTICES } else { SERVER_NOTICES })

@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, Slot, World};
 use kit::scene::{Capsule, Fact, Form, Piece, Spot, Tint, Zone};
 use kit::session::{NodeFacts, ViewRow};
-use kit::{arc, joined, memory_row, row_if};
+use kit::{joined, memory_row, row_if, timer_arc};
 
 /// The largest group that leaves room for lists and idle links on the stage.
 pub const DETAILED_MAX: u16 = 8;
@@ -107,7 +107,7 @@ pub fn describe(
     if members <= DETAILED_MAX && accusation.is_some_and(is_refuted) {
         facts.role(lang.pick("I am alive!", "我还活着！"));
     }
-    let timer = arc(slot, &Timer::Ack).or_else(|| arc(slot, &Timer::Period));
+    let timer = timer_arc(slot, &Timer::Ack).or_else(|| timer_arc(slot, &Timer::Period));
     facts.tint(if is_accused { SUSPECTED } else { ALIVE });
     facts.timer(timer.filter(|_| members <= TIMED_MAX));
     facts.inspect(|| rows(id, member, lang));

@@ -10,7 +10,7 @@ use crate::protocol::{Answer, DB, Isolation, Note, Request};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::Micros;
 use kit::session::{Params, Prediction};
-use kit::{Question, crash, everybody_runs, given, on_note, told, track};
+use kit::{Question, crash, everybody_runs, find_in_notes, given, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "orphan",
@@ -67,7 +67,7 @@ fn questions(_: &Params) -> Vec<Prediction<Isolation>> {
 }
 
 fn value_read(_: &World, step: Step) -> Option<usize> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::Answered { client: C2, answer, .. } => {
             Some([40, 50].iter().position(|it| *answer == Answer::Value(*it)).unwrap_or(OTHER_VALUE))
         }

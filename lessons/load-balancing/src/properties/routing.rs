@@ -9,7 +9,7 @@ use super::super::parts::{Site, Step, balancer_at, chosen};
 use crate::protocol::{Ask, Backend, Balancer, ERRORS_MAX, Note, Outcome, Policy, Seat, Timer};
 use engine::i18n::{Text, text};
 use engine::sim::{Input, Micros, NodeId, What};
-use kit::{add_once, inputs, is_well, noted, notes, reach, restarted};
+use kit::{add_once, count_reachable, inputs, noted, notes, restarted, runs_at_full_speed};
 
 /// The number of open requests that counts as a herd.
 const HERD: u32 = 6;
@@ -106,8 +106,8 @@ pub fn never_nobody(world: &Site, records: &Step) -> Option<Text> {
         return None;
     }
     let (id, balancer) = acting_balancer(world, records)?;
-    let is_reachable = |server: NodeId| reach(world, id, [server].into_iter()) == 1;
-    let works = |it: &&Backend| !it.drained && is_well(world, it.id) && is_reachable(it.id);
+    let is_reachable = |server: NodeId| count_reachable(world, id, [server].into_iter()) == 1;
+    let works = |it: &&Backend| !it.drained && runs_at_full_speed(world, it.id) && is_reachable(it.id);
     let server = balancer.backends.iter().find(works)?.id;
     Some(text!(
         "The balancer answered \"no server\", although S{server} is running and reachable.",

@@ -18,7 +18,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, given, is_well, track};
+use kit::{Question, given, runs_at_full_speed, track};
 
 pub const SCRIPT: Script =
     Script::new("choosing", track!("Choosing a server", "选择服务器", ["mode" = "spread"]), CARDS, questions)
@@ -47,7 +47,7 @@ const CARDS: &[Card] = &[
         let pair = next_pair(seen.world).map_or(seen.node(b1(seen)), |pair| seen.facts(&pair, "open"));
         vec![seen.fact(b1(seen), "drawn"), pair, seen.fact(b1(seen), "rule")]
     }),
-    Card::new("least", |world, _| has_routed(world, Policy::Least, SAMPLE) && !is_well(world, S3))
+    Card::new("least", |world, _| has_routed(world, Policy::Least, SAMPLE) && !runs_at_full_speed(world, S3))
         .act(slow_down)
         .fast_forward()
         .pins(|seen| vec![server_facts(seen, "open"), seen.node(S3), seen.fact(S3, "share")])
@@ -119,7 +119,7 @@ fn switch(world: &Site, policy: Policy) -> Option<Input> {
 }
 
 fn slow_down(world: &Site) -> Option<Input> {
-    switch(world, Policy::Least).or_else(|| is_well(world, S3).then(|| Input::node(S3, SLOW)))
+    switch(world, Policy::Least).or_else(|| runs_at_full_speed(world, S3).then(|| Input::node(S3, SLOW)))
 }
 
 fn questions(_: &Params) -> Vec<Prediction<Balancing>> {

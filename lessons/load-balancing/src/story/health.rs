@@ -11,7 +11,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, crash, given, is_down, on_note, sent, told, track};
+use kit::{Question, crash, find_in_notes, given, is_down, on_note, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("health", track!("Health checks", "健康检查", ["mode" = "health"]), CARDS, questions);
@@ -156,7 +156,7 @@ fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
                 ]
             })
             .answer(|_, records| {
-                told(records, |_, note| match note {
+                find_in_notes(records, |_, note| match note {
                     Note::NoServer => Some(REFUSED),
                     Note::Panic(true) => Some(STILL_ROUTED),
                     _ => None,

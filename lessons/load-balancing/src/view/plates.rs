@@ -10,7 +10,7 @@ use crate::protocol::{Backend, Balancer, Balancing, Check, ERRORS_MAX, Node, Pol
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Cell, Fact, Form, Piece, Spot, Zone};
-use kit::{NOBODY, number};
+use kit::{NOBODY, count_as_u32};
 
 /// Up to this many servers, their plates have room for long labels.
 const FEW: u16 = 6;
@@ -113,7 +113,7 @@ fn server_facts(world: &Site, view: &Backend, lang: Lang) -> Vec<Fact> {
         _ => lang.pick("open", "未完成"),
     };
     facts.extend((servers <= ONE_ROW_MAX).then(|| Fact::words("open", label, open.to_string())));
-    let recent_picks = crate::parts::balancer(world).map_or(0, |it| number(it.recent.len()));
+    let recent_picks = crate::parts::balancer(world).map_or(0, |it| count_as_u32(it.recent.len()));
     let share = format!("{}%", (view.picked * 100 + recent_picks / 2) / recent_picks.max(1));
     // With most servers down, the shares still describe the time before the outage.
     let is_outdated = crate::parts::balancer(world).is_some_and(|it| world.protocol().too_few(it));

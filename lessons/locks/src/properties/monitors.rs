@@ -10,7 +10,7 @@ use engine::checks::{Monitor, Signal};
 use engine::i18n::{Text, text};
 use engine::sim::{NodeFault, NodeId, Record, RecordId, What, World};
 use kit::session::Traffic;
-use kit::{answers, is_down, noted, told};
+use kit::{answers, find_in_notes, is_down, noted};
 
 /// Two clocks may drift in opposite directions, so each gets half of the 1 % allowance.
 const DRIFT_MAX_PPM: u32 = 5_000;
@@ -18,7 +18,7 @@ const DRIFT_MAX_PPM: u32 = 5_000;
 /// Finds an accepted access whose token is below the `highest` so far. A read with token 0 has none, and is
 /// skipped.
 pub fn stale_access(highest: &mut Token, _: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
-    let token = told(records, |_, note| match *note {
+    let token = find_in_notes(records, |_, note| match *note {
         Note::Read(token @ 1..) | Note::Wrote(token, ..) => Some(token),
         _ => None,
     })?;
@@ -31,7 +31,7 @@ pub fn stale_access(highest: &mut Token, _: &World<Locks>, records: &[Record<Loc
 
 /// Finds a write that does not raise the stored value by exactly one.
 pub fn lost_update(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         // The worker read the value before the disk lost it, so this write loses nothing.
         Note::Wrote(_, old, new) if new > old + 1 && world.last_data_loss().is_some() => Some(text!(
             "One write raised the value from {old} to {new}, instead of by one.",
@@ -59,7 +59,7 @@ pub fn missing_update(unconfirmed: &mut i64, world: &World<Locks>, records: &[Re
 
 /// A write that does not exceed the last one. It remembers that value, since the disk may not.
 pub fn value_not_rising(last: &mut u64, _: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
-    let new = told(records, |_, note| match *note {
+    let new = find_in_notes(records, |_, note| match *note {
         Note::Wrote(_, _, new) => Some(new),
         _ => None,
     })?;
@@ -74,7 +74,7 @@ pub fn value_not_rising(last: &mut u64, _: &World<Locks>, records: &[Record<Lock
 
 /// Finds a token that is not higher than the previous one, or a lease with two holders.
 pub fn reissued_token(last: &mut Token, world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
-    let token = told(records, |_, note| match *note {
+    let token = find_in_notes(records, |_, note| match *note {
         Note::Issued(token, _) => Some(token),
         _ => None,
     })?;
@@ -132,7 +132,7 @@ pub fn exclusion(timing_is_broken: &mut bool, world: &World<Locks>, records: &[R
 
 /// The worker that took the lock in this step, and its token.
 fn taker(records: &[Record<Locks>]) -> Option<(NodeId, Token)> {
-    told(records, |id, note| match *note {
+    find_in_notes(records, |id, note| match *note {
         Note::Holds(token) => Some((id, token)),
         _ => None,
     })
@@ -151,7 +151,7 @@ pub fn out_of_turn(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Te
 
 /// Finds a deletion that woke at least this many waiters.
 pub fn herd(records: &[Record<Locks>], least: u16) -> Option<Text> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         Note::Released(_, woken) | Note::Expired(_, woken) if woken >= least => {
             Some(text!("One deletion woke {woken} waiters.", "一次删除唤醒了 {woken} 个等待者。"))
         }
@@ -160,7 +160,7 @@ pub fn herd(records: &[Record<Locks>], least: u16) -> Option<Text> {
 }
 
 pub fn late_write(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
-    let who = told(records, |_, note| match *note {
+    let who = find_in_notes(records, |_, note| match *note {
         Note::Refused(id, /* write */ true) => Some(name(world, id)),
         _ => None,
     })?;

@@ -11,7 +11,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, everybody_runs, given, is_down, noted, on_note, sent, talks, track};
+use kit::{Question, can_talk, everybody_runs, given, is_down, noted, on_note, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("zookeeper", track!("ZooKeeper's queue", "ZooKeeper 队列", ["mode" = "queue"]), CARDS, questions);
@@ -108,7 +108,8 @@ fn questions(params: &Params) -> Vec<Prediction<Locks>> {
 fn expiry_wakes_one(world: &World<Locks>, records: &[Record<Locks>]) -> bool {
     let is_woken = |id: NodeId| sent(records).any(|(to, message)| to == id && matches!(message, Message::Event(_)));
     let is_watching = |id: NodeId| watches(world).iter().any(|(waiter, _)| waiter.owner.worker == id);
-    let mut active = workers(world, Worker::waits).filter(|id| talks(world, *id, Locks::SERVICE) && !is_watching(*id));
+    let mut active =
+        workers(world, Worker::waits).filter(|id| can_talk(world, *id, Locks::SERVICE) && !is_watching(*id));
     jobs_are_manual(world)
         && noted(records, |_, note| matches!(note, Note::Expired(_, 1)))
         && active.next().is_some_and(is_woken)

@@ -13,7 +13,7 @@ use crate::protocol::{Book, Entry, Fence, Locks, Mode, Phase, Store, Timer, Toke
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
 use kit::scene::{Capsule, Cell, Fact, Form, Piece, SceneSet, Spot, Tint, Zone};
-use kit::{arc, is_well, joined};
+use kit::{joined, runs_at_full_speed, timer_arc};
 
 /// The most entries that a message lists.
 const LISTED_MAX: usize = 4;
@@ -98,7 +98,7 @@ fn words(words: &str) -> Piece {
 }
 
 fn timer(slot: &Slot<Locks>, timer: Timer) -> Option<Piece> {
-    arc(slot, &timer).map(Piece::Timer)
+    timer_arc(slot, &timer).map(Piece::Timer)
 }
 
 pub fn facts(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -> Vec<Fact> {
@@ -114,7 +114,7 @@ pub fn facts(world: &World<Locks>, id: NodeId, slot: &Slot<Locks>, lang: Lang) -
                 let chip = worker_chip(world, owner.worker);
                 vec![Fact::new("key", lang.pick("to", "给"), vec![chip])]
             }
-            (None, None) if arc(slot, &Timer::Delay).is_some() => {
+            (None, None) if timer_arc(slot, &Timer::Delay).is_some() => {
                 vec![Fact::words("key", "", lang.pick("delay", "延迟"))]
             }
             (None, None) => vec![Fact::words("key", "", lang.pick("free", "空闲"))],
@@ -181,7 +181,7 @@ fn session_fact(world: &World<Locks>, slot: &Slot<Locks>, lang: Lang) -> Option<
     let has_gap = entries.windows(2).any(|two| two[0].token + 1 < two[1].token);
     let has_asked = |id| world.slot(id).is_some_and(|it| it.disk.attempt > 0);
     let has_dropped_out = |id| has_gap && has_asked(id);
-    let is_silent = |id: &NodeId| !is_well(world, *id) && (entry_of(*id).is_some() || has_dropped_out(*id));
+    let is_silent = |id: &NodeId| !runs_at_full_speed(world, *id) && (entry_of(*id).is_some() || has_dropped_out(*id));
     let silent = world.protocol().worker_ids().find(is_silent);
     let id = silent.unwrap_or(entries.first()?.owner.worker);
     let mut value = vec![worker_chip(world, id)];

@@ -12,7 +12,7 @@ use crate::protocol::{Clocks, Entry, Event, Log, Message, Note, Order, Stamp, in
 use engine::checks::{Monitor, Signal};
 use engine::i18n::{Text, say, text};
 use engine::sim::{Input, NodeFault, NodeId, Record, World};
-use kit::{add_once, both, data_loss, inputs, noted, told};
+use kit::{add_once, bilingual, data_loss, find_in_notes, inputs, noted};
 
 /// The entry that was written in a step, with its direct causes; `None` once a disk was wiped.
 fn new_entry_and_causes<'a>(
@@ -30,7 +30,7 @@ fn new_entry_and_causes<'a>(
 fn not_later_text(entry: &Entry, cause: &Entry, order: Order, time_of: impl Fn(&Entry) -> String) -> Text {
     let (bank, other) = (entry.bank, cause.bank);
     let (time, before) = (time_of(entry), time_of(cause));
-    both(|lang| {
+    bilingual(|lang| {
         let clock = sorted_by(order, lang);
         if bank == other {
             say!(
@@ -65,7 +65,7 @@ pub fn time_falls<const IS_HYBRID: bool>(
     records: &[Record<Clocks>],
 ) -> Option<Text> {
     // The note has the times even if the write is lost. The fields that it lacks are not compared, and stay empty.
-    let entry = &told(records, |bank, note| match *note {
+    let entry = &find_in_notes(records, |bank, note| match *note {
         Note::Wrote { event, time, hybrid } => {
             Some(Entry { bank, number: 0, event, clock_us: 0, stamp: Stamp { time, vector: Vec::new(), hybrid } })
         }

@@ -11,7 +11,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Align, Area, Bar, Mark, Point, Subject, Tint};
 use kit::session::{Backdrop, NodeView};
-use kit::{disk_row, number, strung};
+use kit::{count_as_u32, disk_row, join_with};
 
 /// How many lines the stage shows: the last entries that came.
 pub const SHOWN: usize = 7;
@@ -139,14 +139,14 @@ fn lines<'a>(disk: &Disk, sorted: &[(&'a Entry, Standing)], backup_end: Option<u
 
 /// The distance between lines. A short log with a backup is spread out, so that the cut stands out.
 fn pitch(lines: &[Line<'_>]) -> f64 {
-    let spread = LINE_HEIGHT * f64::from(number(SHOWN)) / f64::from(number(lines.len()));
+    let spread = LINE_HEIGHT * f64::from(count_as_u32(SHOWN)) / f64::from(count_as_u32(lines.len()));
     let has_divider = lines.iter().any(Option::is_none);
     if has_divider { spread.clamp(LINE_HEIGHT, 2.0 * LINE_HEIGHT) } else { LINE_HEIGHT }
 }
 
 /// The middle of a line.
 fn centre_y(lines: &[Line<'_>], row: usize) -> f64 {
-    pitch(lines) * (f64::from(number(row)) + 0.5)
+    pitch(lines) * (f64::from(count_as_u32(row)) + 0.5)
 }
 
 /// Where a pin goes: left of an entry's line or, for `None`, right of the backup's, so that adjacent pins do not meet.
@@ -258,7 +258,7 @@ fn state_view(disk: &Disk, sorted: &[(&Entry, Standing)], backup: Option<String>
         let remark = remark(disk, entry, *standing, lang).map(|(words, _)| words);
         let parts = [stamp(entry, disk.order, rank), time_of_day(entry.clock_us), event(entry, lang)];
         let parts = parts.into_iter().chain(remark);
-        let value = strung(parts.filter(|part| !part.is_empty()), " · ");
+        let value = join_with(parts.filter(|part| !part.is_empty()), " · ");
         disk_row(name, value)
     });
     NodeView {

@@ -8,7 +8,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, World};
 use kit::scene::decimal;
 use kit::session::{Lesson, Params, Prediction};
-use kit::{Question, everybody_runs, given, on_note, told, track};
+use kit::{Question, everybody_runs, find_in_notes, given, on_note, track};
 
 pub const SCRIPT: Script = Script::new(
     "straggler",
@@ -97,7 +97,7 @@ fn questions(_: &Params) -> Vec<Prediction<MapReduce>> {
 }
 
 fn winner(_: &World<MapReduce>, step: Step) -> Option<usize> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::Accepted(SLOW_MAP, by) => Some(if *by == W3 { STRAGGLER_WINS } else { OTHER_WINS }),
         _ => None,
     })

@@ -13,7 +13,7 @@ use engine::sim::{Input, Micros};
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Lesson, Params, Prediction};
-use kit::{NO, Question, ask, given, no_or_yes, phrases, told, track};
+use kit::{NO, Question, ask, find_in_notes, given, no_or_yes, phrases, track};
 
 pub const SCRIPT: Script = Script::new(
     "acks",
@@ -112,7 +112,7 @@ fn questions(_: &Params) -> Vec<Prediction<MessageLog>> {
 
 /// The option for how many brokers have a record when the producer gets its confirmation. Index 0 is one copy.
 fn copies_at_confirmation(world: &World, step: Step) -> Option<usize> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::Acknowledged { number } => copies(world, *number).checked_sub(1),
         _ => None,
     })

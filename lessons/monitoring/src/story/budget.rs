@@ -10,7 +10,7 @@ use crate::protocol::{Alert, Monitoring, Note, Rule};
 use engine::i18n::Text;
 use engine::sim::{Input, Lie, Micros, NodeFault, Record, World};
 use kit::session::{Params, Prediction};
-use kit::{Question, given, inputs, told, track};
+use kit::{Question, find_in_notes, given, inputs, track};
 
 pub const SCRIPT: Script =
     Script::new("budget", track!("An error budget", "错误预算", ["mode" = "budget"]), CARDS, questions);
@@ -125,7 +125,7 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
                 ]
             })
             .answer(|_, records| {
-                told(records, |_, note| match note {
+                find_in_notes(records, |_, note| match note {
                     Note::Fires { alert: Alert::FastBurn } => Some(FAST_ALERT),
                     Note::Fires { alert: Alert::SlowBurn } => Some(SLOW_ALERT),
                     _ => None,
@@ -140,7 +140,7 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
 /// requests.
 fn how_soon(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Option<usize> {
     let fires = |note: &Note| matches!(note, Note::Fires { alert: Alert::FastBurn }).then_some(());
-    told(records, |_, note| fires(note))?;
+    find_in_notes(records, |_, note| fires(note))?;
     let suffered = Micros(users(world)?.failed * world.protocol().ask_every.0);
     Some(match suffered {
         short if short < Micros::from_s(1) => AT_ONCE,

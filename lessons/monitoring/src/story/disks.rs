@@ -9,7 +9,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Micros, Record, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, ask, given, inputs, told, track};
+use kit::{Question, ask, find_in_notes, given, inputs, track};
 
 pub const SCRIPT: Script =
     Script::new("disks", track!("Disks that fill up", "渐渐写满的磁盘", ["mode" = "disk"]), CARDS, questions);
@@ -91,7 +91,7 @@ fn questions(_: &Params) -> Vec<Prediction<Monitoring>> {
                 vec![Text::new("within ten seconds", "十秒之内"), Text::new("later, or never", "更晚，或者永远不会")]
             })
             .answer(|_, records| {
-                told(records, |_, note| {
+                find_in_notes(records, |_, note| {
                     matches!(note, Note::Fires { alert: Alert::FullSoon { .. } }).then_some(WARNS_SOON)
                 })
             })

@@ -13,7 +13,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, crash, given, inputs, is_down, noted, sent, told, track};
+use kit::{Question, crash, find_in_notes, given, inputs, is_down, noted, sent, track};
 
 pub const SCRIPT: Script = Script::new(
     "gray-failure",
@@ -159,7 +159,7 @@ fn cuts_users_from_server(world: &World<Monitoring>, records: &[Record<Monitorin
 
 /// The option of the first alert: about a server, or about the users.
 fn first_alert(world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Option<usize> {
-    told(records, |_, note| match note {
+    find_in_notes(records, |_, note| match note {
         Note::Fires { alert } if world.protocol().is_urgent(*alert) => Some(ABOUT_USERS),
         Note::Fires { .. } => Some(ABOUT_SERVER),
         _ => None,

@@ -14,7 +14,7 @@ use core::hash::Hash;
 use engine::checks::{Monitor, Signal};
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{NodeId, Record, What, World};
-use kit::both;
+use kit::bilingual;
 use kit::register;
 use litemap::LiteMap;
 
@@ -144,7 +144,7 @@ impl Invariant for OneChosen {
         }
         let first = *self.chosen.entry(instance).or_insert(vote);
         (first.decree != vote.decree).then(|| {
-            both(|lang| {
+            bilingual(|lang| {
                 let [a, b] = [first, vote].map(|vote| voters(paxos, votes, vote, lang));
                 let [one, other] = labels(paxos, [first.decree, vote.decree], self.has_lost_data, lang);
                 let prefix = instance_prefix(paxos, instance, lang);
@@ -177,7 +177,7 @@ impl Invariant for Agreement {
         let (who, first) = *self.learned.entry(instance).or_insert((id, decree));
         (first != decree).then(|| {
             let (a, b) = (name(paxos, who), name(paxos, id));
-            both(|lang| {
+            bilingual(|lang| {
                 let [first, second] = labels(paxos, [first, decree], self.has_lost_data, lang);
                 let prefix = instance_prefix(paxos, instance, lang);
                 // The first machine may have forgotten its value, and may even be the second.
@@ -342,7 +342,7 @@ fn describe_wrong_answer(
     has_lost_data: bool,
 ) -> Text {
     let (who, by) = (name(paxos, route.id), name(paxos, route.by));
-    both(|lang| {
+    bilingual(|lang| {
         let reply = register::reply(reply, lang);
         let why = match matches_register {
             true => lang.pick(

@@ -19,7 +19,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, ask, everybody_runs, given, noted, told, track};
+use kit::{Question, ask, everybody_runs, find_in_notes, given, noted, track};
 
 pub const SCRIPT: Script = Script::new(
     "duel",
@@ -34,7 +34,9 @@ pub const SCRIPT: Script = Script::new(
 )
 .chosen_if(is_duel)
 .playground(playground)
-.demonstration(&["duel"], &["overruled"]);
+.demonstration_only()
+.gives_away_tasks(&["duel"])
+.recommends_tasks(&["overruled"]);
 
 const P1: NodeId = NodeId(0);
 const P2: NodeId = NodeId(1);
@@ -163,7 +165,7 @@ fn first_try<const PROPOSER: u16>(id: &'static str) -> Prediction<Paxos> {
         })
         .answer(|world, records| {
             let own = first_ballot(PROPOSER);
-            told(records, |_, note| match note {
+            find_in_notes(records, |_, note| match note {
                 Note::Accepted { .. } => (chosen(world)?.ballot == own).then_some(ACCEPTED),
                 Note::Preempted { ballot, .. } => (*ballot == own).then_some(GIVEN_UP),
                 _ => None,

@@ -23,8 +23,8 @@ use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence}
 use kit::session::story::Pins;
 use kit::session::{Params, Prediction, Seen};
 use kit::{
-    Question, arc, ask, crash_role, crashed, everybody_runs, given, is_awake, named, noted, on_note, option_of, reach,
-    register, restart_somebody, restarted, told, track,
+    Question, ask, count_reachable, crash_role, crashed, everybody_runs, find_in_notes, given, is_awake,
+    node_option_index, node_options, noted, on_note, register, restart_somebody, restarted, timer_arc, track,
 };
 
 pub const SCRIPT: Script = Script::new(
@@ -73,7 +73,7 @@ const CARDS: &[Card] = &[
 
 fn silence_pins(seen: &Seen<'_, Paxos>) -> Pins {
     let (world, paxos) = (seen.world, seen.world.protocol());
-    let election_due = |id| Some((arc(world.slot(id)?, &Timer::Election)?.fire_at, id));
+    let election_due = |id| Some((timer_arc(world.slot(id)?, &Timer::Election)?.fire_at, id));
     let first_to_time_out = paxos.proposers().filter_map(election_due).min().map(|(_, id)| id);
     // The log is pinned on another machine than the timer, because on a phone a plate has room for only one fact.
     let other = paxos.machine_ids().find(|id| Some(*id) != first_to_time_out).or(first_to_time_out);
@@ -152,11 +152,11 @@ fn next_leader_question(id: &'static str, when: fn(&World<Paxos>, Step) -> bool)
         .asked_when(when)
         .options(|world| {
             let nobody = Text::new("nobody within five seconds", "五秒内无人当选");
-            named::<This>(world, nobody, world.protocol().proposers())
+            node_options::<This>(world, nobody, world.protocol().proposers())
         })
         .answer(|world, records| {
             let wins = |id, note: &Note| matches!(note, Note::BecameLeader { .. }).then_some(id);
-            option_of(world, world.protocol().proposers(), told(records, wins)?)
+            node_option_index(world, world.protocol().proposers(), find_in_notes(records, wins)?)
         })
         .within(Micros::from_s(5))
         .otherwise(NOBODY)
@@ -165,7 +165,7 @@ fn next_leader_question(id: &'static str, when: fn(&World<Paxos>, Step) -> bool)
 /// Whether a machine can talk, both ways, with enough acceptors to choose anything.
 fn reaches_quorum(world: &World<Paxos>, id: NodeId) -> bool {
     let paxos = world.protocol();
-    reach(world, id, paxos.acceptors()) >= usize::from(paxos.phase_2_quorum())
+    count_reachable(world, id, paxos.acceptors()) >= usize::from(paxos.phase_2_quorum())
 }
 
 const S1: NodeId = NodeId(0);

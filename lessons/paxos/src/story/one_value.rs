@@ -19,7 +19,9 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, add_once, ask, everybody_runs, given, named, noted, on_note, option_of, running, track};
+use kit::{
+    Question, add_once, ask, everybody_runs, given, node_option_index, node_options, noted, on_note, running, track,
+};
 
 pub const SCRIPT: Script = Script::new(
     "one-value",
@@ -124,7 +126,7 @@ fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
             .asked_when(|world, records| chosen(world).is_none() && prepares(world, records))
             .options(|world| {
                 let nobody = Text::new("nobody's within two seconds", "两秒内凑不齐");
-                named::<This>(world, nobody, world.protocol().acceptors())
+                node_options::<This>(world, nobody, world.protocol().acceptors())
             })
             .answer(completes_quorum)
             .within(within)
@@ -142,7 +144,7 @@ fn questions(_: &Params) -> Vec<Prediction<Paxos>> {
             })
             .options(|world| {
                 let nobody = Text::new("nobody's within two seconds", "两秒内没有结果");
-                named::<This>(world, nobody, world.protocol().proposers())
+                node_options::<This>(world, nobody, world.protocol().proposers())
             })
             .answer(ballot_wins)
             .within(within)
@@ -157,7 +159,7 @@ fn completes_quorum(world: &World<Paxos>, records: Step) -> Option<usize> {
         What::Delivered { from, .. } => Some(from),
         _ => None,
     })?;
-    option_of(world, world.protocol().acceptors(), from)
+    node_option_index(world, world.protocol().acceptors(), from)
 }
 
 /// The value that the proposer of the highest ballot was asked to propose, and the one that is
@@ -195,7 +197,7 @@ fn ballot_wins(world: &World<Paxos>, records: Step) -> Option<usize> {
     }
     // Ballots number their proposers from one, and node ids begin at zero.
     let winner = NodeId(chosen(world)?.ballot.proposer.checked_sub(1)?);
-    option_of(world, world.protocol().proposers(), winner)
+    node_option_index(world, world.protocol().proposers(), winner)
 }
 
 const P1: NodeId = NodeId(0);

@@ -13,7 +13,7 @@ use crate::story::chosen;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
 use kit::scene::{Cell, Fact, Form, NodeKind, Pictogram, Piece, SceneSet, Spot, Tint, Zone};
-use kit::{arc, joined, register};
+use kit::{joined, register, timer_arc};
 
 /// Machines that play every role form a ring. Otherwise the acceptors stand below, and face all the others.
 pub fn zones(paxos: &Paxos) -> Vec<Zone> {
@@ -254,7 +254,7 @@ fn leading(slot: &Slot<Paxos>, machine: &Machine, lang: Lang) -> Option<Fact> {
         Phase::Two if machine.proposer.open.is_empty() => ("", all),
         Phase::Two => (lang.pick("skips", "跳过"), say!(lang, "phase 1", "第一阶段")),
         Phase::Idle | Phase::Backoff => {
-            let timer = arc(slot, &Timer::Election).or_else(|| arc(slot, &Timer::Backoff))?;
+            let timer = timer_arc(slot, &Timer::Election).or_else(|| timer_arc(slot, &Timer::Backoff))?;
             let label = lang.pick("waits", "等待");
             return Some(Fact::new("lead", label, vec![Piece::Timer(timer)]));
         }

@@ -17,7 +17,7 @@ use engine::sim::{NodeId, Slot, World};
 use kit::register::{self, fitted, short};
 use kit::scene::{Cell, Fact, Form, Piece, Spot, Tint, Zone};
 use kit::session::{NodeFacts, Picture};
-use kit::{arc, is_down, number};
+use kit::{count_as_u32, is_down, timer_arc};
 
 /// How many cells of a log a plate has at most: the last.
 const CELLS_MAX: usize = 7;
@@ -83,7 +83,7 @@ pub fn facts(world: &World<Store>, id: NodeId, lang: Lang, node: &mut NodeFacts)
             node.show(client_fact(client, lang));
         }
         let name = |id| PrimaryBackupLesson::name(world, id);
-        node.timer(arc(slot, &AnyTimer::Retry));
+        node.timer(timer_arc(slot, &AnyTimer::Retry));
         node.inspect(|| register::client_rows(slot.disk.sequence, client, name, lang));
         return;
     }
@@ -125,7 +125,7 @@ fn log(disk: &Disk, lang: Lang) -> Fact {
     let cells: Vec<Cell> = disk.log.iter().skip(hidden).map(cell).collect();
     let value = match cells.is_empty() {
         true => Piece::Words(say!(lang, "empty", "空")),
-        false => Piece::Cells(cells, number(hidden)),
+        false => Piece::Cells(cells, count_as_u32(hidden)),
     };
     Fact::new("log", lang.pick("log", "日志"), vec![value]).on_disk()
 }
@@ -162,7 +162,7 @@ fn keeper_facts(world: &World<Store>, slot: &Slot<Store>, lang: Lang, node: &mut
     if let Some(keeper) = slot.node.as_ref().and_then(|node| node.server()?.keeper()) {
         // A server's timeout is shown only if it is down or two heartbeats late.
         let overdue = keeper.heard.iter().find_map(|id| {
-            let timer = arc(slot, &AnyTimer::Server(Timer::Dead(*id)))?;
+            let timer = timer_arc(slot, &AnyTimer::Server(Timer::Dead(*id)))?;
             let is_late = world.now() > timer.armed_at + server.ping_interval + server.ping_interval;
             (is_late || is_down(world, *id)).then_some((*id, timer))
         });

@@ -13,7 +13,7 @@ use crate::protocol::{Command, Disk, Dot, KEYS_MAX, Note, Quorums, Register, Rep
 use crate::words::{dot, value};
 use engine::i18n::{Text, say, text};
 use engine::sim::{NodeId, Record, What, World};
-use kit::{add_once, answers, both, noted, notes, strung, told};
+use kit::{add_once, answers, bilingual, find_in_notes, join_with, noted, notes};
 
 /// Once there are this many writes, those no longer on any disk are forgotten, except the most recent.
 const WRITES_MAX: usize = 128;
@@ -47,7 +47,7 @@ impl Losses {
     fn are_too_many(&mut self, world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
         let quorums = world.protocol();
         let started_empty = |id, note: &Note| (*note == Note::Empty).then_some(id);
-        let Some(id) = told(records, started_empty) else {
+        let Some(id) = find_in_notes(records, started_empty) else {
             // No disk was lost in this step. Earlier losses stop counting once every new disk is refilled.
             if !self.0.is_empty() && parts(world).all(|part| part.missing.is_empty()) {
                 self.0.clear();
@@ -67,9 +67,9 @@ pub fn too_many_lost(losses: &mut Losses, world: &World<Quorums>, records: &[Rec
             "a disk was lost, and with stand-ins that can lose an answered write.",
             "有一块磁盘丢失了，而在有替补时，这就可能丢失已答复的写入。",
         ),
-        false => both(|lang| {
+        false => bilingual(|lang| {
             let names = losses.0.iter().map(|id| crate::view::name(world.protocol(), *id));
-            let who = strung(names, lang.pick(", ", "、"));
+            let who = join_with(names, lang.pick(", ", "、"));
             say!(
                 lang,
                 "as many disks as a write needs (W = {w}) were lost before all copies were whole again: {who}.",

@@ -9,7 +9,7 @@ use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, NodeId, WorldConfig};
 use kit::entry::Entry;
 use kit::session::LinearVerdict;
-use kit::{ask, remember};
+use kit::{ask, stateful_monitor};
 use testkit::{ids, watched};
 
 const S1: NodeId = NodeId(0);
@@ -172,7 +172,7 @@ fn a_read_that_writes_back_leaves_no_way_back() {
         let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(10)));
         let config = WorldConfig { seed: 1, link };
         let text = || Text::new("", "");
-        let watch = Watch::always("new-stays", text(), text(), remember(new_then_old));
+        let watch = Watch::always("new-stays", text(), text(), stateful_monitor(new_then_old));
         let watches = watched(quorums, config, vec![watch], &acts, 1);
         !ids(&watches, |verdict| matches!(verdict, Verdict::Violated(..))).is_empty()
     };

@@ -19,7 +19,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, ask, everybody_runs, given, noted, on_note, sent, strung, track};
+use kit::{Question, ask, everybody_runs, given, join_with, noted, on_note, sent, track};
 
 pub const SCRIPT: Script = Script::new(
     "quorums",
@@ -145,7 +145,7 @@ fn client_index(client: NodeId) -> usize {
 
 /// The values of a copy, such as `x=5`, or `x=5/7` for concurrent ones.
 fn content(register: &Register) -> String {
-    let values = strung(register.values().map(|value| value.to_string()), "/");
+    let values = join_with(register.values().map(|value| value.to_string()), "/");
     format!("x={}", if values.is_empty() { "∅" } else { &values })
 }
 

@@ -14,9 +14,9 @@ use crate::words::{value, vector};
 use engine::i18n::{Lang, say};
 use engine::protocols::register::Key;
 use engine::sim::{NodeId, World};
-use kit::arc;
 use kit::scene::{Fact, Form, Piece, Spot, Tint, Zone};
 use kit::session::NodeFacts;
+use kit::timer_arc;
 
 /// The most values that a plate or a message shows.
 pub const VALUES_MAX: usize = 3;
@@ -110,7 +110,7 @@ pub fn facts(world: &World<Quorums>, id: NodeId, lang: Lang, node: &mut NodeFact
         let running = world.node(id).map_or(&[][..], Node::running);
         let waiting = running.iter().rfind(|request| !request.is_answered);
         node.role(role(quorums, disk, id, lang));
-        node.timer(waiting.and_then(|request| arc(slot, &Timer::Deadline(request.op))));
+        node.timer(waiting.and_then(|request| timer_arc(slot, &Timer::Deadline(request.op))));
         node.inspect(|| server_rows(quorums, disk, running, lang));
         node.show(copy_fact(world, disk, lang).on_disk());
         let Some(server) = &slot.node else { return };
@@ -267,7 +267,7 @@ fn status_fact(world: &World<Quorums>, id: NodeId, node: &Node, disk: &Disk, lan
 /// Whether a replica is down, and this server still reaches enough others to read and to write.
 fn outlasts_crash(world: &World<Quorums>, id: NodeId) -> bool {
     let is_down = |id| world.node(id).is_none();
-    let [can_read, can_write] = has_quorums(world, id, &|other| kit::talks(world, id, other));
+    let [can_read, can_write] = has_quorums(world, id, &|other| kit::can_talk(world, id, other));
     world.protocol().home_ids().any(is_down) && can_read && can_write
 }
 

@@ -19,8 +19,8 @@ use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Picture, Prediction, Seen, SeenMessage};
 use kit::{
-    Question, ask, crash, crash_role, crashed, everybody_runs, given, is_awake, named, noted, option_of, reach,
-    restart_somebody, told, track,
+    Question, ask, count_reachable, crash, crash_role, crashed, everybody_runs, find_in_notes, given, is_awake,
+    node_option_index, node_options, noted, restart_somebody, track,
 };
 
 type Sent<'a> = SeenMessage<'a, Raft>;
@@ -209,7 +209,7 @@ fn leader_and_term(world: &World<Raft>, lang: Lang) -> String {
 
 /// Whether a server can exchange messages with fewer than `than` servers.
 fn reaches_fewer(world: &World<Raft>, id: NodeId, than: usize) -> bool {
-    reach(world, id, world.protocol().server_ids()) < than
+    count_reachable(world, id, world.protocol().server_ids()) < than
 }
 
 fn election_begins(_: &World<Raft>, records: &[Record<Raft>]) -> bool {
@@ -249,7 +249,7 @@ fn all_know_commit(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
     let Some(asked) = first_client_entry(world, leader) else {
         return false;
     };
-    let reached = |id: &NodeId| reach(world, leader, [*id].into_iter()) > 0;
+    let reached = |id: &NodeId| count_reachable(world, leader, [*id].into_iter()) > 0;
     let knows = |id| server(world, id).is_some_and(|it| it.commit_index >= asked);
     let mut servers = world.protocol().server_ids().filter(reached);
     servers.all(knows)
@@ -323,13 +323,13 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
 
 /// The option for the server that has just become leader.
 fn winner(world: &World<Raft>, records: &[Record<Raft>]) -> Option<usize> {
-    let won = told(records, |id, note| matches!(note, Note::BecameLeader { .. }).then_some(id))?;
-    option_of(world, world.protocol().server_ids(), won)
+    let won = find_in_notes(records, |id, note| matches!(note, Note::BecameLeader { .. }).then_some(id))?;
+    node_option_index(world, world.protocol().server_ids(), won)
 }
 
 /// The options of [`winner`].
 fn server_options(world: &World<Raft>, nobody: Text) -> Vec<Text> {
-    named::<This>(world, nobody, world.protocol().server_ids())
+    node_options::<This>(world, nobody, world.protocol().server_ids())
 }
 
 /// Random delays would break the tie that equal timeouts cause.

@@ -29,7 +29,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{self, Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction};
-use kit::{NO, Question, YES, arc, crash, everybody_runs, given, no_or_yes, track};
+use kit::{NO, Question, YES, crash, everybody_runs, given, no_or_yes, timer_arc, track};
 
 pub const SCRIPT: Script = Script::new(
     "figure-8",
@@ -42,7 +42,9 @@ pub const SCRIPT: Script = Script::new(
     questions,
 )
 .chosen_if(|params| fits_story(params, Story::Figure8, CLIENTS_NEEDED))
-.demonstration(&["two-terms", "break-commit"], &["build-commit"])
+.demonstration_only()
+.gives_away_tasks(&["two-terms", "break-commit"])
+.recommends_tasks(&["build-commit"])
 .fallback_pin(all_servers)
 .playground(playground);
 
@@ -139,7 +141,7 @@ const REST_OF_STORY: Micros = Micros::from_ms(300);
 /// Whether the story can still end before C1 sends x = 2 again, which would add a second entry for it. This holds after
 /// a card's own election, but not after the later one that random timers would start.
 fn ends_before_retry(world: &World<Raft>) -> bool {
-    let retry_timer = world.slot(C1).and_then(|slot| arc(slot, &Timer::ClientRetry));
+    let retry_timer = world.slot(C1).and_then(|slot| timer_arc(slot, &Timer::ClientRetry));
     let is_first_attempt = client(world, C1).and_then(|it| it.waiting).is_none_or(|it| it.attempts == 1);
     is_first_attempt
         && log(world, S2).last_index() == DISPUTED

@@ -40,7 +40,9 @@ pub const SCRIPT: Script = Script::new(
     questions,
 )
 .chosen_if(|params| fits_story(params, Story::Members, CLIENTS_NEEDED))
-.demonstration(&["replace-server", "needs-snapshot"], &["break-members", "break-snapshot", "break-roster"])
+.demonstration_only()
+.gives_away_tasks(&["replace-server", "needs-snapshot"])
+.recommends_tasks(&["break-members", "break-snapshot", "break-roster"])
 .fallback_pin(all_servers)
 .playground(playground);
 

@@ -32,7 +32,9 @@ pub const SCRIPT: Script = Script::new(
     questions,
 )
 .chosen_if(|params| fits_story(params, Story::PreVote, CLIENTS_NEEDED))
-.demonstration(&["two-terms"], &["half-cut", "break-pre-vote", "break-count", "break-silent"])
+.demonstration_only()
+.gives_away_tasks(&["two-terms"])
+.recommends_tasks(&["half-cut", "break-pre-vote", "break-count", "break-silent"])
 .fallback_pin(all_servers)
 .playground(playground);
 

@@ -33,7 +33,9 @@ pub const SCRIPT: Script = Script::new(
     questions,
 )
 .chosen_if(|params| fits_story(params, Story::Reads, CLIENTS_NEEDED))
-.demonstration(&["two-terms", "two-leaders", "break-reads"], &["stale-read", "deaf-leader"])
+.demonstration_only()
+.gives_away_tasks(&["two-terms", "two-leaders", "break-reads"])
+.recommends_tasks(&["stale-read", "deaf-leader"])
 .fallback_pin(all_servers)
 .playground(playground);
 

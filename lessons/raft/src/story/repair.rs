@@ -39,7 +39,9 @@ pub const SCRIPT: Script = Script::new(
     questions,
 )
 .chosen_if(|params| fits_story(params, Story::Repair, CLIENTS_NEEDED))
-.demonstration(&["two-terms", "two-leaders", "lost-entry", "break-log"], &["break-apply", "build-accept", "build-vote"])
+.demonstration_only()
+.gives_away_tasks(&["two-terms", "two-leaders", "lost-entry", "break-log"])
+.recommends_tasks(&["break-apply", "build-accept", "build-vote"])
 .fallback_pin(all_servers)
 .playground(playground);
 

@@ -17,7 +17,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Slot, World};
 use kit::scene::{Dot, Fact, Form, Piece, SceneSet, Spot, Tint, Zone};
 use kit::session::{NodeFacts, Picture};
-use kit::{NOBODY, arc, joined, reach, register};
+use kit::{NOBODY, count_reachable, joined, register, timer_arc};
 
 /// Servers in a ring, whose middle is left to the messages. Clients stand where the ring leaves room.
 pub fn zones(servers: u16, clients: u16) -> Vec<Zone> {
@@ -78,7 +78,7 @@ pub fn facts(world: &World<Raft>, id: NodeId, lang: Lang, node: &mut NodeFacts) 
         };
         node.show(Fact::new("wish", label, vec![piece]));
     }
-    node.timer(arc(slot, &Timer::ClientRetry)).inspect(|| {
+    node.timer(timer_arc(slot, &Timer::ClientRetry)).inspect(|| {
         let name = |id| RaftLesson::name(world, id);
         let mut rows = register::client_rows(slot.disk.sequence, client, name, lang);
         for row in &mut rows {
@@ -105,7 +105,7 @@ fn server_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), lang: La
             Role::Leader => (lang.pick("leader", "领导者"), Timer::Heartbeat),
         };
         roles.push(role);
-        node.tint(tint).timer(arc(slot, &timer));
+        node.tint(tint).timer(timer_arc(slot, &timer));
     }
     if !world.protocol().members(&slot.disk.log).contains(&id) {
         // A phone has no room for both "follower" and "not a member".
@@ -230,9 +230,9 @@ fn running_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), server:
     let (is_leader, is_follower) = (server.role == Role::Leader, server.role == Role::Follower);
     let mut facts = Vec::new();
     // The election timer gets a row only without a reachable leader, when it matters whose runs out first.
-    let is_reachable = |leader: &NodeId| reach(world, id, [*leader].into_iter()) == 1;
+    let is_reachable = |leader: &NodeId| count_reachable(world, id, [*leader].into_iter()) == 1;
     if is_follower && !leaders(world).iter().any(is_reachable) {
-        let timer = arc(slot, &Timer::Election).map(Piece::Timer);
+        let timer = timer_arc(slot, &Timer::Election).map(Piece::Timer);
         let label = lang.pick("timer", "计时");
         facts.extend(timer.map(|timer| Fact::new("timer", label, vec![timer])));
     }
@@ -291,7 +291,7 @@ pub fn has_just_led(world: &World<Raft>, id: NodeId) -> bool {
 
 /// The server whose election timer runs out first.
 pub fn soonest(world: &World<Raft>) -> Option<NodeId> {
-    let due = |id| Some((arc(world.slot(id)?, &Timer::Election)?.fire_at, id));
+    let due = |id| Some((timer_arc(world.slot(id)?, &Timer::Election)?.fire_at, id));
     let first = world.protocol().server_ids().filter_map(due).min();
     first.map(|(_, id)| id)
 }

@@ -10,7 +10,7 @@ use crate::protocol::{Cause, Message, Node, Note, Redundancy, Timer};
 use engine::sim::{Input, Micros};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, on_note, told, track};
+use kit::{Question, find_in_notes, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("repair", track!("Failure and repair", "失效与维修", ["mode" = "repair"]), CARDS, questions);
@@ -81,7 +81,7 @@ fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
 }
 
 fn repaired_before_next_failure(_: &Plant, step: &Step) -> Option<usize> {
-    told(step, |_, note| match note {
+    find_in_notes(step, |_, note| match note {
         Note::Back => Some(WILL),
         Note::Halted(_) => Some(WILL_NOT),
         _ => None,

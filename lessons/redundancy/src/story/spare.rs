@@ -28,7 +28,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("lost", |_, step| is_dropped(step))
         .act(drop_heartbeat)
-        .catching()
+        .waits_for_message()
         .fast_forward()
         .pins(|seen| vec![seen.message(|it| it.lost), seen.node(M2)]),
     Card::new("crash", |world, _| count(world, is_active) == 0)

@@ -14,7 +14,7 @@ use crate::words::{cause, letter};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId};
 use kit::scene::{Fact, Form, Piece, SceneSet, Spot, Tint, Zone};
-use kit::{NOBODY, arc, joined};
+use kit::{NOBODY, joined, timer_arc};
 
 /// Up to this many modules stand in one row on a phone.
 const ROW_MAX: u16 = 3;
@@ -171,7 +171,7 @@ fn module_facts(world: &Plant, id: NodeId, module: &Module, lang: Lang) -> Vec<F
         State::Starting => (Timer::Start, lang.pick("starts in", "启动倒计时")),
         _ => return vec![state, version, rank],
     };
-    let bar = world.slot(id).and_then(|slot| arc(slot, &timer));
+    let bar = world.slot(id).and_then(|slot| timer_arc(slot, &timer));
     // A phone has no room for a label and a bar in one row.
     vec![
         Fact::new("wait", label, Vec::new()),

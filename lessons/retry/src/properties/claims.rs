@@ -13,7 +13,7 @@ use engine::checks::{Monitor, Signal};
 use engine::i18n::{Text, say, text};
 use engine::sim::{Micros, NodeId, Record, RecordId, What, World};
 use kit::scene::decimal;
-use kit::{answers, both, is_well, notes, strung, told};
+use kit::{answers, bilingual, find_in_notes, join_with, notes, runs_at_full_speed};
 use litemap::LiteMap;
 use std::collections::VecDeque;
 
@@ -50,7 +50,7 @@ pub(super) fn number_charged_twice(
 
 /// The request that is charged in a step.
 fn charged_request(records: &[Record<Retry>]) -> Option<Key> {
-    told(records, |_, note| match *note {
+    find_in_notes(records, |_, note| match *note {
         Note::Charged { id, .. } => Some(id),
         _ => None,
     })
@@ -67,7 +67,7 @@ fn double_charge_text(id: Key) -> Text {
 /// Whether a node runs at full speed, with a clock of the right rate.
 fn is_healthy(world: &World<Retry>, id: NodeId) -> bool {
     let slot = world.slot(id);
-    is_well(world, id) && slot.is_some_and(|slot| slot.clock.drift_ppm() == 0)
+    runs_at_full_speed(world, id) && slot.is_some_and(|slot| slot.clock.drift_ppm() == 0)
 }
 
 /// Hits when a fault impairs a client, so that [`missed_deadline`] no longer holds it to its deadlines.
@@ -255,10 +255,10 @@ pub(super) fn stampede(
     let (together, clients) = (sent.len(), usize::from(world.protocol().clients));
     let is_six_in_ten = together * 10 >= clients * 6;
     is_six_in_ten.then(|| {
-        both(|lang| {
+        bilingual(|lang| {
             let names = sent.iter().map(|(_, id)| name(*id)).take(NAMED_MAX);
             let more = (together > NAMED_MAX).then(|| "…".to_owned());
-            let names = strung(names.chain(more), lang.pick(", ", "、"));
+            let names = join_with(names.chain(more), lang.pick(", ", "、"));
             say!(
                 lang,
                 "{together} of {clients} clients retried within ten milliseconds: {names}.",

@@ -22,7 +22,8 @@ pub const SCRIPT: Script =
     Script::new("jitter", track!("Everybody retries at once", "大家同时重试", [JITTER;]), CARDS, questions)
         .chosen_if(is_named)
         .playground(playground)
-        .demonstration(&[], &["stampede"]);
+        .demonstration_only()
+        .recommends_tasks(&["stampede"]);
 
 /// Twenty clients that ask in step, of a fast service with room for three calls. A retry budget would be spent
 /// after a few bursts, and never refill.

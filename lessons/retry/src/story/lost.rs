@@ -30,7 +30,7 @@ const CARDS: &[Card] = &[
         .pins(|seen| vec![Some(Subject::fact(FIRST_CLIENT, "wish")), latest_call(seen), timer(seen)]),
     Card::new("lost-request", call_lost)
         .act(drop_call)
-        .catching()
+        .waits_for_message()
         .pins(|seen| vec![seen.message(|it| it.lost), seen.fact(SERVICE, "charges"), timer(seen)]),
     Card::new("retry", on_note!(Note::Charged { .. })).pins(|seen| {
         let attempt = latest_call(seen).map(|_| Subject::fact(FIRST_CLIENT, "attempt"));
@@ -38,7 +38,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("lost-reply", reply_lost)
         .act(drop_receipt)
-        .catching()
+        .waits_for_message()
         .pins(|seen| vec![Some(Subject::fact(SERVICE, "charges")), seen.message(|it| it.lost), timer(seen)]),
     Card::new("known-key", on_note!(Note::KnownKey { .. }))
         .pins(|seen| vec![latest_call(seen), seen.fact(SERVICE, "keys"), seen.between(SERVICE, FIRST_CLIENT)])

@@ -17,7 +17,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, given, noted, on_note, told, track};
+use kit::{Question, find_in_notes, given, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("storm", track!("The retry storm", "重试风暴", [STORM; "story" = "usual"]), CARDS, questions)
@@ -116,7 +116,7 @@ fn who_stops_first() -> Prediction<Retry> {
             ]
         })
         .answer(|_, records| {
-            told(records, |_, note| match note {
+            find_in_notes(records, |_, note| match note {
                 Note::StoppedTrying { why, .. } => Some(match why {
                     Why::Attempts => ATTEMPTS_RUN_OUT,
                     Why::Budget => BUDGET_SPENT,

@@ -15,7 +15,7 @@ use crate::protocol::{
 use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, Power, Slot, World};
 use kit::scene::{Capsule, Dot, Fact, Form, NodeKind, Pictogram, Piece, Spot, TimerArc, Zone};
-use kit::{NOBODY, arc};
+use kit::{NOBODY, timer_arc};
 
 /// How many idempotency keys the service's plate shows.
 const KEYS_SHOWN_MAX: usize = 3;
@@ -304,7 +304,7 @@ pub fn timer(slot: &Slot<Retry>, op: &Op) -> Option<TimerArc> {
         Stage::Waiting => Timer::Backoff,
         Stage::AtBackup(_) => Timer::Deadline,
     };
-    arc(slot, &timer(op.sequence))
+    timer_arc(slot, &timer(op.sequence))
 }
 
 /// What a call says on the stage.

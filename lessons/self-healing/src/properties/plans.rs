@@ -11,7 +11,7 @@ use crate::protocol::{HOSTS, Healing, Message, Note};
 use engine::checks::Watch;
 use engine::checks::sometimes;
 use engine::i18n::{Text, text};
-use kit::{data_loss, notes, on_note, progress, remember, sent};
+use kit::{data_loss, notes, on_note, progress_monitor, sent, stateful_monitor};
 
 /// With `force`, any silent host counts as lost, so a duplicate replica is a known risk and no violation.
 pub fn properties(force: bool) -> Vec<Watch<Healing>> {
@@ -26,7 +26,7 @@ pub fn properties(force: bool) -> Vec<Watch<Healing>> {
                 "two-run",
                 Text::new("A replica runs twice", "副本运行两份"),
                 Text::new("Two hosts run the same replica.", "两台主机运行同一个副本。"),
-                remember(runs_twice),
+                stateful_monitor(runs_twice),
             )
         } else {
             Watch::always(
@@ -36,9 +36,9 @@ pub fn properties(force: bool) -> Vec<Watch<Healing>> {
                     "No two hosts run the same replica. This assumes that a host that was declared lost runs nothing.",
                     "不会有两台主机运行同一个副本。前提是被宣告报废的主机不再运行副本。",
                 ),
-                remember(runs_twice),
+                stateful_monitor(runs_twice),
             )
-            .unless(remember(runs_though_lost))
+            .unless(stateful_monitor(runs_though_lost))
             .regardless(sometimes(|world, _| on_two_hosts(world, &[NOT_EXEMPT; HOSTS])))
         },
         Watch::always(
@@ -48,7 +48,7 @@ pub fn properties(force: bool) -> Vec<Watch<Healing>> {
                 "The store's plan never returns to an older desired state, and no host returns to an older plan.",
                 "存储中的计划不会退回更早的期望状态，主机也不会退回更早的计划。",
             ),
-            remember(goes_back),
+            stateful_monitor(goes_back),
         ),
         Watch::always(
             "no-surplus",
@@ -57,7 +57,7 @@ pub fn properties(force: bool) -> Vec<Watch<Healing>> {
                 "A plan runs no more replicas than its desired state asks for.",
                 "计划运行的副本不多于它所依据的期望状态。",
             ),
-            remember(surplus),
+            stateful_monitor(surplus),
         ),
         Watch::sometimes(
             "conflict",
@@ -69,7 +69,7 @@ pub fn properties(force: bool) -> Vec<Watch<Healing>> {
             "actual-is-wanted",
             Text::new("The desired state is reached", "达到期望状态"),
             DONE,
-            progress(|world, _| is_reconciled(world).then_some(DONE)),
+            progress_monitor(|world, _| is_reconciled(world).then_some(DONE)),
         ),
     ]
 }

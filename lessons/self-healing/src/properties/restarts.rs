@@ -10,7 +10,7 @@ use engine::checks::{Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::sim::{MessageId, Micros, NodeId, What};
 use kit::session::short;
-use kit::{is_well, noted, notes, progress, remember};
+use kit::{noted, notes, progress_monitor, runs_at_full_speed, stateful_monitor};
 
 /// The empty set of workers.
 const NO_WORKERS: u32 = 0;
@@ -30,7 +30,7 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
                 "A liveness check kills a worker only if none of its last probes was answered in time.",
                 "只有最近几次探测都没有按时得到答复，存活检查才会终止进程。",
             ),
-            remember(kills_only_hung),
+            stateful_monitor(kills_only_hung),
         ),
         Watch::always(
             "spares-starting",
@@ -39,9 +39,9 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
                 "A starting worker is not killed before its startup deadline.",
                 "启动中的进程不会在启动期限之前被终止。",
             ),
-            remember(spares_truly_starting),
+            stateful_monitor(spares_truly_starting),
         )
-        .with_goal(remember(spares_starting)),
+        .with_goal(stateful_monitor(spares_starting)),
         Watch::always(
             "restart-rate",
             Text::new("Restarts slow down", "重启逐渐放慢"),
@@ -49,9 +49,9 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
                 "At least half of the backoff pause passes between an exit and the next start.",
                 "从退出到下次启动，至少经过应有退避时间的一半。",
             ),
-            remember(restart_rate_despite_losses),
+            stateful_monitor(restart_rate_despite_losses),
         )
-        .with_goal(remember(|workers: &mut Vec<Worker>, world, records| {
+        .with_goal(stateful_monitor(|workers: &mut Vec<Worker>, world, records| {
             restart_rate(workers, NO_WORKERS, world, records)
         }))
         .unless(once(Text::new("backoff is switched off.", "退避已关闭。"), |world, _| {
@@ -64,7 +64,7 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
                 "K starts a worker only while fewer starts than the limit are pending.",
                 "只有尚未完成的启动少于上限时，K 才启动进程。",
             ),
-            remember(admission),
+            stateful_monitor(admission),
         )
         .unless(once(Text::new("K has no limit on concurrent starts.", "K 不限制同时启动数。"), is_unlimited)),
         Watch::sometimes(
@@ -82,7 +82,7 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
     ];
     if can_drain(healing) {
         let name = Text::new("All workers recover", "所有进程最终恢复");
-        let run = progress(|world, _| all_run(world).then_some(READY));
+        let run = progress_monitor(|world, _| all_run(world).then_some(READY));
         all.push(Watch::eventually("all-ready", name, READY, run).except_while(sometimes(unready)));
     }
     all
@@ -111,7 +111,7 @@ fn is_unlimited(world: &System, _: &Records) -> bool {
 }
 
 fn slow_killed(world: &System, records: &Records) -> bool {
-    let is_slow = |id| is_in(world, id, Phase::Running) && !is_well(world, id);
+    let is_slow = |id| is_in(world, id, Phase::Running) && !runs_at_full_speed(world, id);
     noted(records, |_, note| matches!(note, Note::Kills(id, Cause::Liveness) if is_slow(*id)))
 }
 

@@ -10,7 +10,7 @@ use crate::protocol::{Healing, Note, Phase, Strategy};
 use engine::checks::Watch;
 use engine::i18n::{Text, text};
 use engine::sim::{Micros, NodeId};
-use kit::{lasting, notes, progress, remember};
+use kit::{lasting, notes, progress_monitor, stateful_monitor};
 
 #[rustfmt::skip]
 pub fn properties() -> Vec<Watch<Healing>> {
@@ -22,19 +22,19 @@ pub fn properties() -> Vec<Watch<Healing>> {
         Watch::always("escalates", Text::new("Repeated failures escalate", "反复失败必上报"), Text::new(
             "A supervisor starts no child after too many exits within its window.",
             "窗口内退出次数过多后，监督者不再启动子进程。",
-        ), remember(escalates)),
+        ), stateful_monitor(escalates)),
         Watch::always("scope", Text::new("The strategy limits restarts", "按策略重启"), Text::new(
             "A running supervisor stops only the children that its strategy names.",
             "运行中的监督者只停止策略指定的子进程。",
-        ), remember(scope)),
+        ), stateful_monitor(scope)),
         Watch::always("order", Text::new("Children keep their order", "启停有序"), Text::new(
             "Children start from left to right and stop from right to left.",
             "子进程从左到右启动，从右到左停止。",
-        ), remember(order)),
+        ), stateful_monitor(order)),
         Watch::sometimes("dangling", Text::new("A stale reference", "失效的引用"), DANGLING,
             lasting(Micros::from_s(2), DANGLING, is_dangling)),
         Watch::eventually("up-again", Text::new("The tree settles", "监督树最终稳定"), UP,
-            progress(|world, _| is_settled(world).then_some(UP))),
+            progress_monitor(|world, _| is_settled(world).then_some(UP))),
     ]
 }
 

@@ -13,7 +13,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, given, is_down, noted, on_note, told, track};
+use kit::{Question, find_in_notes, given, is_down, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("probes", track!("Probes and restarts", "探针与重启", ["mode" = "probes"]), CARDS, questions);
@@ -162,7 +162,7 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
                 ]
             })
             .answer(|world, records| {
-                told(records, |_, note| matches!(note, Note::Kills(FIRST, _)).then_some(KILLED))
+                find_in_notes(records, |_, note| matches!(note, Note::Kills(FIRST, _)).then_some(KILLED))
                     .or((!first_serves(world)).then_some(OUT_OF_SERVICE))
             })
             .within(Micros::from_s(30))
@@ -190,7 +190,9 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
         Question::<Healing>::new("how-many")
             .asked_when(|world, _| is_down(world, world.protocol().database()))
             .options(|_| vec![Text::new("none", "一个也没有"), Text::new("some or all", "部分或全部")])
-            .answer(|_, records| told(records, |_, note| matches!(note, Note::Kills(..)).then_some(SOME_KILLED)))
+            .answer(|_, records| {
+                find_in_notes(records, |_, note| matches!(note, Note::Kills(..)).then_some(SOME_KILLED))
+            })
             .within(Micros::from_s(10))
             .otherwise(NONE_KILLED),
     ]

@@ -12,7 +12,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, given, inputs, is_down, on_note, restarted, sent, told, track};
+use kit::{Question, find_in_notes, given, inputs, is_down, on_note, restarted, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("reconciliation", track!("Reconciliation", "调谐", ["mode" = "reconcile"]), CARDS, questions);
@@ -124,7 +124,7 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
                 ]
             })
             .answer(|_, records| {
-                told(records, |_, note| match *note {
+                find_in_notes(records, |_, note| match *note {
                     Note::Accepted(R2) => Some(ACCEPTED),
                     Note::Rejected(R2) => Some(REJECTED),
                     _ => None,

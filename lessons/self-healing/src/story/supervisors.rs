@@ -20,7 +20,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen, short};
-use kit::{Question, given, is_awake, noted, on_note, told, track};
+use kit::{Question, find_in_notes, given, is_awake, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("supervisors", track!("Supervisors", "监督树", ["mode" = "supervisor"]), CARDS, questions)
@@ -133,7 +133,7 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
             .asked_when(|world, records| is_repeat_crash(world, records) == Some(true))
             .options(|_| vec![Text::new("S1 does not give up", "S1 不放弃"), Text::new("S1 gives up", "S1 放弃")])
             .answer(|_, records| {
-                told(records, |node, note| match note {
+                find_in_notes(records, |node, note| match note {
                     Note::Starts(FIRST) => Some(GOES_ON),
                     Note::GivesUp if node == S1 => Some(GIVES_UP),
                     _ => None,
@@ -153,7 +153,7 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
                 ]
             })
             .answer(|_, records| {
-                told(records, |node, note| match note {
+                find_in_notes(records, |node, note| match note {
                     Note::Starts(FIRST) => Some(AT_MOST_W1),
                     Note::Kills(..) => Some(if node == S1 { WORKERS_OF_S1 } else { ALL_WORKERS }),
                     _ => None,

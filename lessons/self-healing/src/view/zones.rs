@@ -17,35 +17,78 @@ pub fn zones(healing: &Healing, lang: Lang) -> Vec<Zone> {
     }
 }
 
-fn alone(id: NodeId) -> Zone {
-    Zone::of(Form::Line, [id])
+/// The position and size of one plate. With so many single nodes, constants download faster than calls of the builder.
+struct Plate {
+    x: f64,
+    y: f64,
+    width_px: f64,
+    rows: u8,
+}
+
+struct Plates {
+    laptop: Plate,
+    phone: Plate,
+}
+
+#[inline(never)]
+fn alone(id: NodeId, plates: &Plates) -> Zone {
+    let spot = |plate: &Plate| Spot::on_stage().x(plate.x).y(plate.y).box_width_px(plate.width_px).box_rows(plate.rows);
+    Zone::of(Form::Line, [id]).on_laptop(spot(&plates.laptop)).on_phone(spot(&plates.phone))
 }
 
 /// The root is at the top, the supervisors S1 and S2 below it, and the workers `FIRST` to `FOURTH` below them. The gap
 /// between the first two workers is the widest, to leave room for the calls between them.
 fn supervision_tree() -> Vec<Zone> {
     vec![
-        alone(ROOT)
-            .on_laptop(Spot::on_stage().x(0.88).y(0.0).box_width_px(240.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(216.0).box_rows(1)),
-        alone(S1)
-            .on_laptop(Spot::on_stage().x(0.18).y(0.16).box_width_px(270.0).box_rows(3))
-            .on_phone(Spot::on_stage().x(0.0).y(0.46).box_width_px(226.0).box_rows(2)),
-        alone(S2)
-            .on_laptop(Spot::on_stage().x(1.0).y(0.52).box_width_px(170.0))
-            .on_phone(Spot::on_stage().x(1.0).y(0.05).box_width_px(124.0)),
-        alone(FIRST)
-            .on_laptop(Spot::on_stage().x(0.0).y(1.0).box_width_px(170.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(0.0).y(1.0).box_width_px(114.0).box_rows(1)),
-        alone(SECOND)
-            .on_laptop(Spot::on_stage().x(0.42).y(1.0).box_width_px(170.0).box_rows(2))
-            .on_phone(Spot::on_stage().x(0.5).y(1.0).box_width_px(114.0).box_rows(2)),
-        alone(THIRD)
-            .on_laptop(Spot::on_stage().x(0.72).y(1.0).box_width_px(170.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(1.0).y(1.0).box_width_px(114.0).box_rows(1)),
-        alone(FOURTH)
-            .on_laptop(Spot::on_stage().x(1.0).y(1.0).box_width_px(170.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(1.0).y(0.34).box_width_px(114.0).box_rows(1)),
+        alone(
+            ROOT,
+            &Plates {
+                laptop: Plate { x: 0.88, y: 0.0, width_px: 240.0, rows: 1 },
+                phone: Plate { x: 0.0, y: 0.0, width_px: 216.0, rows: 1 },
+            },
+        ),
+        alone(
+            S1,
+            &Plates {
+                laptop: Plate { x: 0.18, y: 0.16, width_px: 270.0, rows: 3 },
+                phone: Plate { x: 0.0, y: 0.46, width_px: 226.0, rows: 2 },
+            },
+        ),
+        alone(
+            S2,
+            &Plates {
+                laptop: Plate { x: 1.0, y: 0.52, width_px: 170.0, rows: 0 },
+                phone: Plate { x: 1.0, y: 0.05, width_px: 124.0, rows: 0 },
+            },
+        ),
+        alone(
+            FIRST,
+            &Plates {
+                laptop: Plate { x: 0.0, y: 1.0, width_px: 170.0, rows: 1 },
+                phone: Plate { x: 0.0, y: 1.0, width_px: 114.0, rows: 1 },
+            },
+        ),
+        alone(
+            SECOND,
+            &Plates {
+                laptop: Plate { x: 0.42, y: 1.0, width_px: 170.0, rows: 2 },
+                phone: Plate { x: 0.5, y: 1.0, width_px: 114.0, rows: 2 },
+            },
+        ),
+        alone(
+            THIRD,
+            &Plates {
+                laptop: Plate { x: 0.72, y: 1.0, width_px: 170.0, rows: 1 },
+                phone: Plate { x: 1.0, y: 1.0, width_px: 114.0, rows: 1 },
+            },
+        ),
+        alone(
+            FOURTH,
+            &Plates {
+                laptop: Plate { x: 1.0, y: 1.0, width_px: 170.0, rows: 1 },
+                phone: Plate { x: 1.0, y: 0.34, width_px: 114.0, rows: 1 },
+            },
+        ),
     ]
 }
 
@@ -53,15 +96,27 @@ fn supervision_tree() -> Vec<Zone> {
 fn probes(healing: &Healing, lang: Lang) -> Vec<Zone> {
     let mut zones = workers(healing.workers, lang);
     zones.extend([
-        alone(healing.balancer())
-            .on_laptop(Spot::on_stage().x(0.0).y(0.0).box_width_px(190.0).box_rows(2))
-            .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(100.0).box_rows(2)),
-        alone(healing.kubelet())
-            .on_laptop(Spot::on_stage().x(0.5).y(0.0).box_width_px(230.0).box_rows(2))
-            .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(146.0).box_rows(2)),
-        alone(healing.database())
-            .on_laptop(Spot::on_stage().x(1.0).y(0.0).box_width_px(190.0).box_rows(2))
-            .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(100.0).box_rows(2)),
+        alone(
+            healing.balancer(),
+            &Plates {
+                laptop: Plate { x: 0.0, y: 0.0, width_px: 190.0, rows: 2 },
+                phone: Plate { x: 0.0, y: 0.0, width_px: 100.0, rows: 2 },
+            },
+        ),
+        alone(
+            healing.kubelet(),
+            &Plates {
+                laptop: Plate { x: 0.5, y: 0.0, width_px: 230.0, rows: 2 },
+                phone: Plate { x: 0.5, y: 0.0, width_px: 146.0, rows: 2 },
+            },
+        ),
+        alone(
+            healing.database(),
+            &Plates {
+                laptop: Plate { x: 1.0, y: 0.0, width_px: 190.0, rows: 2 },
+                phone: Plate { x: 1.0, y: 0.0, width_px: 100.0, rows: 2 },
+            },
+        ),
     ]);
     zones
 }
@@ -70,21 +125,41 @@ fn probes(healing: &Healing, lang: Lang) -> Vec<Zone> {
 fn reconciliation() -> Vec<Zone> {
     let hosts = (0..STORE.0).map(NodeId);
     vec![
-        alone(STORE)
-            .on_laptop(Spot::on_stage().x(0.5).y(0.0).box_width_px(250.0).box_rows(2))
-            .on_phone(Spot::on_stage().x(0.5).y(0.0).box_width_px(204.0).box_rows(2)),
-        alone(CONTROLLERS[0])
-            .on_laptop(Spot::on_stage().x(0.0).y(0.07).box_width_px(124.0))
-            .on_phone(Spot::on_stage().x(0.0).y(0.0).box_width_px(68.0)),
-        alone(CONTROLLERS[1])
-            .on_laptop(Spot::on_stage().x(1.0).y(0.07).box_width_px(124.0))
-            .on_phone(Spot::on_stage().x(1.0).y(0.0).box_width_px(68.0)),
-        alone(CACHES[0])
-            .on_laptop(Spot::on_stage().x(0.0).y(0.46).box_width_px(200.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(0.0).y(0.52).box_width_px(146.0).box_rows(1)),
-        alone(CACHES[1])
-            .on_laptop(Spot::on_stage().x(1.0).y(0.46).box_width_px(200.0).box_rows(1))
-            .on_phone(Spot::on_stage().x(1.0).y(0.52).box_width_px(146.0).box_rows(1)),
+        alone(
+            STORE,
+            &Plates {
+                laptop: Plate { x: 0.5, y: 0.0, width_px: 250.0, rows: 2 },
+                phone: Plate { x: 0.5, y: 0.0, width_px: 204.0, rows: 2 },
+            },
+        ),
+        alone(
+            CONTROLLERS[0],
+            &Plates {
+                laptop: Plate { x: 0.0, y: 0.07, width_px: 124.0, rows: 0 },
+                phone: Plate { x: 0.0, y: 0.0, width_px: 68.0, rows: 0 },
+            },
+        ),
+        alone(
+            CONTROLLERS[1],
+            &Plates {
+                laptop: Plate { x: 1.0, y: 0.07, width_px: 124.0, rows: 0 },
+                phone: Plate { x: 1.0, y: 0.0, width_px: 68.0, rows: 0 },
+            },
+        ),
+        alone(
+            CACHES[0],
+            &Plates {
+                laptop: Plate { x: 0.0, y: 0.46, width_px: 200.0, rows: 1 },
+                phone: Plate { x: 0.0, y: 0.52, width_px: 146.0, rows: 1 },
+            },
+        ),
+        alone(
+            CACHES[1],
+            &Plates {
+                laptop: Plate { x: 1.0, y: 0.46, width_px: 200.0, rows: 1 },
+                phone: Plate { x: 1.0, y: 0.52, width_px: 146.0, rows: 1 },
+            },
+        ),
         Zone::of(Form::Line, hosts)
             .on_laptop(Spot::on_stage().x(0.1..=0.9).y(1.0).box_width_px(190.0).box_rows(2))
             .on_phone(Spot::on_stage().x(0.0..=1.0).y(1.0).box_width_px(114.0).box_rows(2)),

@@ -13,7 +13,7 @@ use engine::sim::{Input, Micros, NodeFault, Record, World};
 use kit::register::FIRST_WRITE;
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{Question, everybody_runs, given, noted, on_note, told, track};
+use kit::{Question, everybody_runs, find_in_notes, given, noted, on_note, track};
 
 pub const SCRIPT: Script =
     Script::new("several-writers", track!("Several writers", "多写者", ["mode" = "several"]), CARDS, questions);
@@ -112,7 +112,7 @@ fn questions(_: &Params) -> Vec<Prediction<Abd>> {
                 ]
             })
             .answer(|_, records| {
-                told(records, |_, note| match note {
+                find_in_notes(records, |_, note| match note {
                     Note::Replaced(..) => Some(REPLACE),
                     Note::Overtaken(_) => Some(KEEP_AND_CONFIRM),
                     _ => None,

@@ -16,7 +16,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Lie, Micros, NodeFault, Record, Schedule, World};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction};
-use kit::{Question, ask, inputs, noted, sent, told, track};
+use kit::{Question, ask, find_in_notes, inputs, noted, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("sampling", track!("Too many traces", "调用链太多", ["mode" = "sample"]), CARDS, questions);
@@ -123,7 +123,7 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
 
 /// Whether the order service records its part of the next request.
 fn who_else(_: &World<Tracing>, records: &[Record<Tracing>]) -> Option<usize> {
-    told(records, |node, note| match note {
+    find_in_notes(records, |node, note| match note {
         Note::Began { context, call: Some(_), .. } if node == ORDERS => {
             Some(if context.flags & SAMPLED != 0 { RECORD_OWN_PARTS } else { RECORD_NOTHING })
         }

@@ -4,9 +4,9 @@ use super::super::parts::{disk, stored};
 use crate::protocol::{COLLECTOR, Count, Disk, Message, Timer, Tracing, USER, is_in_share};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, World};
-use kit::arc;
 use kit::scene::{Chart, ChartBar, ChartPlot};
 use kit::session::Sampling;
+use kit::timer_arc;
 
 /// A lesson has a chart only if it samples its run. This chart needs only the present, so the samples are all zero.
 pub const SAMPLING: Sampling<Tracing> = Sampling { every: Micros::from_s(1), read: |_| [0; 3] };
@@ -26,7 +26,8 @@ pub fn chart(world: &World<Tracing>, lang: Lang) -> Chart {
     // Second, undecided traces whose id falls in the sampled share, since the collector is sure to keep them.
     let percent = world.protocol().percent.unwrap_or(100);
     for root in stored(world).iter().filter(|span| span.parent.is_none() && is_in_share(span.trace, percent)) {
-        let is_undecided = world.slot(COLLECTOR).is_some_and(|slot| arc(slot, &Timer::Decide(root.trace)).is_some());
+        let is_undecided =
+            world.slot(COLLECTOR).is_some_and(|slot| timer_arc(slot, &Timer::Decide(root.trace)).is_some());
         if is_undecided {
             kept.all += 1;
             kept.failed += u32::from(root.failed);

@@ -10,7 +10,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::scene::{Fact, Form, Piece, Shape, Spot, Tint, Zone};
 use kit::session::NodeFacts;
-use kit::{arc, disk_row, memory_row};
+use kit::{disk_row, memory_row, timer_arc};
 
 /// The layout, with `x` and `y` as fractions of the stage. A story card may hide the nodes that are `aside`.
 ///
@@ -101,7 +101,7 @@ pub fn facts(world: &World<Tracing>, id: NodeId, lang: Lang, facts: &mut NodeFac
     let Some(service) = service(world, id) else { return };
     facts
         .role(activity(world, id, lang))
-        .timer((0..tracing.threads).find_map(|thread| arc(slot, &Timer::of_thread(thread))));
+        .timer((0..tracing.threads).find_map(|thread| timer_arc(slot, &Timer::of_thread(thread))));
     if let (FRONT, Some(percent)) = (id, tracing.percent) {
         let percent = if disk.records_all { 100 } else { percent };
         facts.show(Fact::words("share", lang.pick("records", "记录"), format!("{percent}%")));

@@ -18,9 +18,9 @@ use crate::protocol::{Part, Row, SAMPLED, STOCK, Span, Tracing, is_whole, rows, 
 use crate::words::{name, part, short, short_span, time};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId, World};
+use kit::join_with;
 use kit::scene::{Align, Area, Bar, Mark, Point, Subject, Tint};
 use kit::session::{Backdrop, NodeView, ViewRow};
-use kit::strung;
 
 /// The part that is drawn on. A unit is about one pixel of a phone.
 pub const AREA: Area = Area { at: Point { x: 200.0, y: 90.0 }, size: Point { x: 400.0, y: 180.0 } };
@@ -311,7 +311,7 @@ fn state_view(rows: &[Row], spans: &[&Span], lang: Lang) -> NodeView {
                 "{at} 用了 {took}，其中排队 {queued}（跨度 {span}）"
             )
         });
-        strung([caller, work].into_iter().flatten(), " · ")
+        join_with([caller, work].into_iter().flatten(), " · ")
     };
     let named = ROW_NAMES.into_iter().zip(rows);
     let trace = spans.first().map_or(0, |span| span.trace);

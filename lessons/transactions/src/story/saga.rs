@@ -16,7 +16,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, MessageFault, Micros, What};
 use kit::scene::Subject;
 use kit::session::{Lesson, Params, Prediction, Seen};
-use kit::{Question, ask, everybody_runs, given, named, on_note, option_of, sent, told, track};
+use kit::{Question, ask, everybody_runs, find_in_notes, given, node_option_index, node_options, on_note, sent, track};
 
 pub const SCRIPT: Script = Script::new("saga", track!("Saga", "Saga", ["mode" = "saga"]), CARDS, questions);
 
@@ -26,7 +26,7 @@ const CARDS: &[Card] = &[
     Card::new("debit", on_note!(Note::Booked(..))).act(first_saga).pins(|seen| {
         vec![latest_message(seen, |body| matches!(body, Body::Ask(_))), step_message(seen), seen.fact(B2, "log")]
     }),
-    Card::new("lost", lost).act(drop_second_step).catching().pins(|seen| {
+    Card::new("lost", lost).act(drop_second_step).waits_for_message().pins(|seen| {
         vec![seen.message(|it| it.lost), seen.once_card_reached(progress(seen)), fact_of_banks_at_card(seen, "lock")]
     }),
     Card::new("half", |world, records| wrong_audit(world, records).is_some())
@@ -51,7 +51,7 @@ const CARDS: &[Card] = &[
     }),
     Card::new("again", on_note!(Note::Repeated(_)))
         .act(drop_confirmation)
-        .catching()
+        .waits_for_message()
         .only_if(has_compensation)
         .pins(|seen| {
             vec![
@@ -139,9 +139,9 @@ fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
     vec![
         Question::<Transactions>::new("undo-first")
             .asked_when(refused_midway)
-            .options(|world| named::<This>(world, Text::new("none", "都不补偿"), banks(world)))
+            .options(|world| node_options::<This>(world, Text::new("none", "都不补偿"), banks(world)))
             .answer(|world, records| match bank_wrote(world, records)? {
-                (id, _, State::Undone) => option_of(world, banks(world), id),
+                (id, _, State::Undone) => node_option_index(world, banks(world), id),
                 _ => None,
             })
             .within(Micros::from_s(5))
@@ -150,7 +150,7 @@ fn questions(_: &Params) -> Vec<Prediction<Transactions>> {
             .asked_when(undo_repeated)
             .options(|_| vec![Text::new("it changes again", "再变一次"), Text::new("it stays the same", "保持不变")])
             .answer(|_, records| {
-                told(records, |_, note| match note {
+                find_in_notes(records, |_, note| match note {
                     Note::Wrote(_, State::Undone) => Some(BALANCE_CHANGES),
                     Note::Repeated(_) => Some(BALANCE_STAYS),
                     _ => None,

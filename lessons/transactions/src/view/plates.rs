@@ -198,7 +198,7 @@ fn progress(world: &World, lang: Lang) -> Fact {
             ("yes votes", "同意票", all)
         }
         Phase::PreCommitting | Phase::Committing => {
-            ("yes votes", "同意票", kit::number(banks(world).filter(said_yes).count()))
+            ("yes votes", "同意票", kit::count_as_u32(banks(world).filter(said_yes).count()))
         }
         Phase::Asking | Phase::Aborting => ("answers", "答复", answered),
         Phase::Stepping(step) => ("at step", "执行步骤", u32::from(step) + 1),

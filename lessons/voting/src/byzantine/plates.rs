@@ -10,9 +10,9 @@ use crate::protocol;
 use crate::protocol::byzantine::{Battle, Byzantine, Order, Timer};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
-use kit::arc;
 use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Zone};
 use kit::session::NodeFacts;
+use kit::timer_arc;
 
 const G1: NodeId = NodeId(0);
 
@@ -56,7 +56,8 @@ impl ModePlates for Byzantine {
                 false => order_fact("order", say!(lang, "orders", "下令"), order, lang),
             });
         } else if let Some((commander, battle)) = part_in(world, id, shown_battle) {
-            let timer = world.slot(id).and_then(|slot| arc(slot, &protocol::Timer::Byzantine(Timer::Round(commander))));
+            let timer =
+                world.slot(id).and_then(|slot| timer_arc(slot, &protocol::Timer::Byzantine(Timer::Round(commander))));
             facts.timer(timer).tint(battle.decided.map(tint).unwrap_or_default());
             if let Some(order) = battle.decided.filter(|_| !lies(world, id)) {
                 facts.role(say!(lang, "decides: {}", "决定：{}", words::order(order, lang)));

@@ -15,7 +15,7 @@ use engine::checks::Watch;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Power, Slot, Target, What};
 use kit::session::Traffic;
-use kit::{add_once, both, progress, remember, strung};
+use kit::{add_once, bilingual, join_with, progress_monitor, stateful_monitor};
 
 /// How many battles are watched at once.
 const BATTLES_MAX: usize = 8;
@@ -25,7 +25,8 @@ const BATTLES_MAX: usize = 8;
 /// `unless` hits when too many nodes are faulty for a guarantee to apply, and `regardless` when the promise is broken,
 /// whatever the reason. `with_goal` keeps the monitor of an earlier release for tasks, so that no mark changes.
 pub fn properties() -> Vec<Watch<Voting>> {
-    let too_many_faulty = || remember(|battles: &mut Battles, world, records| battles.too_many_faulty(world, records));
+    let too_many_faulty =
+        || stateful_monitor(|battles: &mut Battles, world, records| battles.too_many_faulty(world, records));
     vec![
         Watch::always(
             "ic1",
@@ -34,9 +35,9 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 "With at most m faulty generals, all loyal lieutenants obey the same order.",
                 "出错的将军不超过 m 个时，所有忠诚的副官服从同一个命令。",
             ),
-            remember(|battles: &mut Battles, world, records| battles.observe(Some(Battle::divided), world, records)),
+            stateful_monitor(|battles: &mut Battles, world, records| battles.observe(Some(Battle::divided), world, records)),
         )
-        .regardless(remember(|battles: &mut Battles, world, records| {
+        .regardless(stateful_monitor(|battles: &mut Battles, world, records| {
             battles.violation_despite_faults(Battle::divided, world, records)
         }))
         .unless(too_many_faulty()),
@@ -47,15 +48,15 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 "With at most m faulty generals and a loyal commander, every loyal lieutenant obeys the commander's order.",
                 "出错的将军不超过 m 个且司令官忠诚时，每个忠诚的副官都服从他的命令。",
             ),
-            remember(|battles: &mut Battles, world, records| {
+            stateful_monitor(|battles: &mut Battles, world, records| {
                 battles.blame_reuse(records);
                 battles.observe(Some(Battle::disobeyed), world, records)
             }),
         )
-        .with_goal(remember(|battles: &mut Battles, world, records| {
+        .with_goal(stateful_monitor(|battles: &mut Battles, world, records| {
             battles.observe(Some(Battle::disobeyed), world, records)
         }))
-        .regardless(remember(|battles: &mut Battles, world, records| {
+        .regardless(stateful_monitor(|battles: &mut Battles, world, records| {
             battles.violation_despite_faults(Battle::disobeyed, world, records)
         }))
         .unless(too_many_faulty()),
@@ -66,7 +67,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 "A general lies, yet the loyal lieutenants all decide the same.",
                 "有人说谎，忠诚的副官仍作出相同的决定。",
             ),
-            remember(agreement_despite_lie),
+            stateful_monitor(agreement_despite_lie),
         ),
         Watch::eventually(
             "decide-again",
@@ -75,7 +76,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 "When all faults have been repaired and a general commands, all loyal lieutenants decide.",
                 "所有故障都恢复之后，只要有将军下令，所有忠诚的副官都会作出决定。",
             ),
-            progress(|world, records| {
+            progress_monitor(|world, records| {
                 all_decided(world, records)
                     .then(|| Text::new("all loyal lieutenants decided", "所有忠诚的副官都已决定"))
             }),
@@ -217,7 +218,7 @@ impl Battles {
         if are_too_many_faulty {
             return Some(violation);
         }
-        Some(both(|lang| {
+        Some(bilingual(|lang| {
             say!(
                 lang,
                 "{} The algorithm counts as faulty: {}.",
@@ -254,7 +255,7 @@ impl Battles {
                     return check(battle);
                 }
                 check.is_none().then(|| {
-                    both(|lang| {
+                    bilingual(|lang| {
                         let faults = battle.faults(lang);
                         say!(
                             lang,
@@ -277,14 +278,14 @@ impl Battle {
         let ids = (0..=highest).map(NodeId);
         let group = |is_traitor: bool, why: &str| {
             let ids = ids.clone().filter(|id| !self.is_loyal(*id) && self.traitors.contains(id) == is_traitor);
-            let names = strung(ids.map(|id| format!("G{id}")), lang.pick(", ", "、"));
+            let names = join_with(ids.map(|id| format!("G{id}")), lang.pick(", ", "、"));
             (!names.is_empty()).then(|| say!(lang, "{names} ({why})", "{names}（{why}）"))
         };
         let groups = [
             group(false, lang.pick("not heard in time, or malfunctioning", "消息未按时到达，或自身有故障")),
             group(true, lang.pick("lying", "说谎")),
         ];
-        strung(groups.into_iter().flatten(), lang.pick(" and ", "，以及 "))
+        join_with(groups.into_iter().flatten(), lang.pick(" and ", "，以及 "))
     }
 
     fn is_loyal(&self, id: NodeId) -> bool {
@@ -301,7 +302,7 @@ impl Battle {
     fn divided(&self) -> Option<Text> {
         let (first, other) = self.loyal().next()?;
         let (id, order) = self.loyal().find(|(id, order)| *order != other && *id != first)?;
-        Some(both(|lang| {
+        Some(bilingual(|lang| {
             let (order, other) = (words::order(order, lang), words::order(other, lang));
             say!(
                 lang,
@@ -316,7 +317,7 @@ impl Battle {
         let wanted = Some(self.order).filter(|_| self.is_loyal(self.commander))?;
         let (id, order) = self.loyal().find(|(_, order)| *order != wanted)?;
         let commander = self.commander;
-        Some(both(|lang| {
+        Some(bilingual(|lang| {
             let (order, wanted) = (words::order(order, lang), words::order(wanted, lang));
             say!(
                 lang,

@@ -10,7 +10,7 @@ use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::scene::Tint;
 use kit::session::{Place, ViewRow};
-use kit::{disk_row, memory_row, row_if, strung};
+use kit::{disk_row, join_with, memory_row, row_if};
 
 /// How many paths of received orders the State tab shows.
 const PATHS_MAX: usize = 32;
@@ -45,7 +45,7 @@ impl ModePicture for Byzantine {
         };
         let decided = battle.decided.map(|order| words::order(order, lang));
         let heard = battle.heard.iter().take(PATHS_MAX).map(|(path, heard)| {
-            let path = strung(path.generals().iter().map(|id| format!("G{id}")), "→");
+            let path = join_with(path.generals().iter().map(|id| format!("G{id}")), "→");
             let default_mark = if heard.missing { "*" } else { "" };
             format!("{path} {}{default_mark}", letter(heard.order))
         });
@@ -54,7 +54,7 @@ impl ModePicture for Byzantine {
             memory_row(lang.pick("battle", "战斗"), number),
             row_if(lang.pick("decided", "决定"), decided, IN_MEMORY),
             // The paper calls the received values v.
-            memory_row("v", strung(heard, ", ")),
+            memory_row("v", join_with(heard, ", ")),
         ]);
         rows
     }

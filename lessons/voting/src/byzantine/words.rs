@@ -6,8 +6,8 @@ use crate::protocol::byzantine::lies::{OPPOSITE, RANDOM, SILENT, SPLIT, Tell, li
 use crate::protocol::byzantine::{Byzantine, Command, Message, Note, Order, Timer};
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Lie, NodeId};
+use kit::join_with;
 use kit::session::{LieChoice, MessageKind, MessageRow, NoteRow, Wanted};
-use kit::strung;
 
 /// The name of an order.
 pub fn order(order: Order, lang: Lang) -> String {
@@ -89,7 +89,7 @@ impl ModeWording for Byzantine {
                 text: (
                     "misses word from {} and counts that as retreat",
                     "缺少 {} 的消息，按撤退计",
-                    strung(world.ids().filter(|id| from.contains(id)).map(|id| format!("G{id}")), lang.pick(", ", "、")),
+                    join_with(world.ids().filter(|id| from.contains(id)).map(|id| format!("G{id}")), lang.pick(", ", "、")),
                 ),
             }
             Note::Ignored { from, .. } => {
@@ -127,7 +127,7 @@ impl ModeWording for Byzantine {
             return Some(description.get(lang).to_owned());
         }
         let words = |(id, tell)| tell_label(id, tell).get(lang).to_owned();
-        Some(strung(deceived(self, lie).map(words), ", ")).filter(|words| !words.is_empty())
+        Some(join_with(deceived(self, lie).map(words), ", ")).filter(|words| !words.is_empty())
     }
     /// `split`, or `2=attack,3=retreat,4=nothing` to choose for each general.
     fn parse_lie(words: &str) -> Option<Lie> {
@@ -148,6 +148,6 @@ impl ModeWording for Byzantine {
             let (name, _) = TELLS.iter().find(|(_, tell)| *tell == told)?;
             Some(format!("{id}={name}"))
         };
-        Some(strung(deceived(self, lie).filter_map(part), ",")).filter(|words| !words.is_empty())
+        Some(join_with(deceived(self, lie).filter_map(part), ",")).filter(|words| !words.is_empty())
     }
 }

@@ -11,7 +11,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Cell, Fact, Form, NodeKind, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::NodeFacts;
-use kit::{NOBODY, arc};
+use kit::{NOBODY, timer_arc};
 
 impl ModePlates for Majority {
     /// Inputs go up, answers down and outputs to the left, so their arrows stay apart.
@@ -53,7 +53,7 @@ impl ModePlates for Majority {
         // Inputs are numbered by `round`. State from an earlier round is hidden, or it would look like the new result.
         let round = world.slot(self.client_id());
         let round = round.map_or(0, |slot| slot.disk.majority.rounds);
-        let timer = |timer| arc(world.slot(id)?, &protocol::Timer::Majority(timer));
+        let timer = |timer| timer_arc(world.slot(id)?, &protocol::Timer::Majority(timer));
         match Self::node(world, id) {
             Some(Node::Module { .. }) => module_facts(world, id, round, lang, facts),
             Some(Node::Voter(state)) => {

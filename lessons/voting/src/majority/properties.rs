@@ -12,7 +12,7 @@ use engine::checks::Watch;
 use engine::i18n::{Text, say};
 use engine::sim::{NodeId, What};
 use kit::session::Picture;
-use kit::{add_once, both, progress, remember, seen, strung};
+use kit::{add_once, bilingual, event_monitor, join_with, progress_monitor, stateful_monitor};
 
 /// The properties of this mode, in their initial state.
 ///
@@ -24,29 +24,29 @@ pub fn properties() -> Vec<Watch<Voting>> {
         Watch::always("right-output", Text::new("Right output", "输出正确"), Text::new(
             "While fewer than half of the modules and of the voters are wrong, no wrong value is used.",
             "只要出错的模块和表决器都不到半数，就不会采用错误的值。",
-        ), remember(|round, world, records| wrong_output(round, world, records, Faulty::Minority, Reuse::Noticed)))
-        .with_goal(remember(|round, world, records| {
+        ), stateful_monitor(|round, world, records| wrong_output(round, world, records, Faulty::Minority, Reuse::Noticed)))
+        .with_goal(stateful_monitor(|round, world, records| {
             wrong_output(round, world, records, Faulty::Minority, Reuse::Ignored)
         }))
-        .unless(remember(|round, world, records| wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)))
-        .regardless(remember(|round, world, records| {
+        .unless(stateful_monitor(|round, world, records| wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)))
+        .regardless(stateful_monitor(|round, world, records| {
             wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)
                 .map(|_| Text::new("A wrong value was used.", "使用了错误的值。"))
         })),
         Watch::sometimes("outvoted", Text::new("A wrong module is outvoted", "错误模块被多数压过"), Text::new(
             "A module is wrong on an input, yet the output is right.",
             "某个输入有模块出错，而输出正确。",
-        ), remember(outvoted)),
+        ), stateful_monitor(outvoted)),
         Watch::sometimes("detected", Text::new("A failure is detected", "失败被发现"), Text::new(
             "No value has a majority, and the voter reports it.",
             "没有哪个值占多数，表决器如实报告。",
-        ), seen::<Voting>(Text::new("a voter finds no majority", "表决器没有得到多数"), |_, records| {
+        ), event_monitor::<Voting>(Text::new("a voter finds no majority", "表决器没有得到多数"), |_, records| {
             Majority::noted(records, |note| matches!(note, Note::NoMajority { .. }))
         })),
         Watch::eventually("output-again", Text::new("Progress", "取得进展"), Text::new(
             "When all faults have been repaired and the client sends an input, it gets an output again.",
             "所有故障都恢复之后，只要客户端请求，就会再次得到输出。",
-        ), progress(|_, records| used(records).map(|_| Text::new("an output is used", "得到了输出")))),
+        ), progress_monitor(|_, records| used(records).map(|_| Text::new("an output is used", "得到了输出")))),
     ]
 }
 
@@ -120,9 +120,9 @@ fn wrong_output(round: &mut Round, world: &World, records: &[Record], faulty: Fa
         let actual = if minority { Faulty::Minority } else { Faulty::Majority };
         (actual == faulty).then(|| match actual {
             Faulty::Minority => describe_violation(round, value, world, majority.modules),
-            Faulty::Majority => both(|lang| {
+            Faulty::Majority => bilingual(|lang| {
                 let names = round.modules.iter().chain(&round.voters).map(|id| VotingLesson::name(world, *id));
-                let who = strung(names, lang.pick(", ", "、"));
+                let who = join_with(names, lang.pick(", ", "、"));
                 say!(lang, "most modules or voters were wrong ({who}).", "多数模块或表决器出了错（{who}）。")
             }),
         })
@@ -134,9 +134,9 @@ fn describe_violation(round: &Round, value: u32, world: &World, modules: u16) ->
     let used = round.outputs.iter();
     let used = used.filter(|(_, output)| *output == Output::Value(value));
     let (input, wrong) = (round.input, round.modules.len());
-    both(|lang| {
+    bilingual(|lang| {
         let names = used.clone().map(|(id, _)| VotingLesson::name(world, *id));
-        let who = strung(names, lang.pick(" and ", "、"));
+        let who = join_with(names, lang.pick(" and ", "、"));
         let wrong = match wrong {
             0 => lang.pick("none", "没有一个").to_owned(),
             _ => say!(lang, "only {wrong}", "只有 {wrong} 个"),

@@ -9,7 +9,7 @@ use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::session::{Place, ViewRow};
 use kit::{disk_row, memory_row, scene};
-use kit::{row_if, spot, strung};
+use kit::{join_with, row_if, spot};
 
 /// The `durable` flag of a row whose value a crash erases.
 const IN_MEMORY: bool = false;
@@ -72,7 +72,7 @@ impl ModePicture for Majority {
                 let answers = answers.map(|(id, value)| format!("{}: {value}", self.name(*id)));
                 rows.extend([
                     memory_row(lang.pick("input", "输入"), format!("#{}", voter.round)),
-                    memory_row(lang.pick("answers", "各模块的答案"), strung(answers, ", ")),
+                    memory_row(lang.pick("answers", "各模块的答案"), join_with(answers, ", ")),
                     memory_row(lang.pick("threshold", "多数门槛"), self.threshold().to_string()),
                     row_if(lang.pick("output", "输出"), voter.output.map(describe), IN_MEMORY),
                 ]);
@@ -84,7 +84,7 @@ impl ModePicture for Majority {
                 let outputs = outputs.map(|(id, out)| format!("{}: {}", self.name(*id), describe(*out)));
                 rows.extend([
                     row_if(lang.pick("waiting", "等待中"), number, IN_MEMORY),
-                    memory_row(lang.pick("outputs", "各表决器的输出"), strung(outputs, ", ")),
+                    memory_row(lang.pick("outputs", "各表决器的输出"), join_with(outputs, ", ")),
                     row_if(lang.pick("used", "采用的输出"), client.last.map(|(out, _)| describe(out)), IN_MEMORY),
                     memory_row(lang.pick("queue", "队列"), client.queue.len().to_string()),
                 ]);

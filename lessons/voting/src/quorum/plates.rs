@@ -14,7 +14,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Fact, Form, NodeKind, Pictogram, Piece, Spot, Tint, Zone};
 use kit::session::NodeFacts;
-use kit::{arc, strung};
+use kit::{join_with, timer_arc};
 
 impl ModePlates for Quorum {
     /// The copies form a horseshoe around the first client, so that a quorum's outline encloses few non-members.
@@ -58,7 +58,7 @@ impl ModePlates for Quorum {
     }
     fn facts(&self, world: &World, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         let Some(slot) = world.slot(id) else { return };
-        let (own, timer) = (&slot.disk.quorum, |timer| arc(slot, &protocol::Timer::Quorum(timer)));
+        let (own, timer) = (&slot.disk.quorum, |timer| timer_arc(slot, &protocol::Timer::Quorum(timer)));
         if let Some(client) = client(world, id) {
             facts.timer(timer(Timer::Retry)).tint(if client.waiting.is_some() { PENDING } else { Tint::NEUTRAL });
             for fact in client_facts(self, world, own, client, lang) {
@@ -136,7 +136,7 @@ fn client_facts(quorum: &Quorum, world: &World, disk: &Disk, client: &Client, la
     };
     let members = |name, label, tally: &Tally| {
         let ids = quorum.representative_ids().filter(|id| tally.from.contains(id));
-        Fact::words(name, label, strung(ids.map(|id| quorum.name(id)), " "))
+        Fact::words(name, label, join_with(ids.map(|id| quorum.name(id)), " "))
     };
     let version = client.learned.version;
     let value_read =

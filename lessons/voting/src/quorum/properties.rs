@@ -13,7 +13,7 @@ use engine::checks::{Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::sim::{NodeId, What};
 use kit::session::Picture;
-use kit::{progress, remember, seen};
+use kit::{event_monitor, progress_monitor, stateful_monitor};
 
 /// The properties of this mode, in their initial state. `with_goal` gives the monitor that tasks use.
 #[rustfmt::skip]
@@ -22,17 +22,17 @@ pub fn properties() -> Vec<Watch<Voting>> {
         Watch::always("one-update-a-version", Text::new("One update per version", "每个版本只有一次更新"), Text::new(
             "Two conflicting updates never both pass.",
             "两个冲突的更新绝不会都通过。",
-        ), remember(two_updates)),
+        ), stateful_monitor(two_updates)),
         Watch::always("no-lost-update", Text::new("No lost update", "更新不丢失"), Text::new(
             "The result of an update contains every update that passed before it.",
             "每次更新的结果都包含此前通过的全部更新。",
-        ), remember(|state, world, records| lost_update(state, world, records, Reuse::Noticed)))
-        .with_goal(remember(|state, world, records| lost_update(state, world, records, Reuse::Ignored))),
+        ), stateful_monitor(|state, world, records| lost_update(state, world, records, Reuse::Noticed)))
+        .with_goal(stateful_monitor(|state, world, records| lost_update(state, world, records, Reuse::Ignored))),
         Watch::always("fresh-read", Text::new("Fresh read", "读到最新值"), Text::new(
             "A read returns the latest version that had passed when it began, or a newer one.",
             "读取返回它开始时已通过的最新版本，或者比它还新的版本。",
-        ), remember(|state, world, records| stale_read(state, world, records, Reuse::Noticed)))
-        .with_goal(remember(|state, world, records| stale_read(state, world, records, Reuse::Ignored))),
+        ), stateful_monitor(|state, world, records| stale_read(state, world, records, Reuse::Noticed)))
+        .with_goal(stateful_monitor(|state, world, records| stale_read(state, world, records, Reuse::Ignored))),
         Watch::sometimes("update-passes", Text::new("An update passes", "更新通过"), Text::new(
             "An update gets enough votes.",
             "有更新获得足够的票。",
@@ -40,13 +40,13 @@ pub fn properties() -> Vec<Watch<Voting>> {
         Watch::sometimes("update-refused", Text::new("An update is refused", "更新被拒绝"), Text::new(
             "An update can no longer get enough votes.",
             "有更新已不可能获得足够的票。",
-        ), seen::<Voting>(Text::new("an update is abandoned", "有更新被放弃"), |_, records| {
+        ), event_monitor::<Voting>(Text::new("an update is abandoned", "有更新被放弃"), |_, records| {
             Quorum::noted(records, |note| matches!(note, Note::Abandoned { .. }))
         })),
         Watch::eventually("pass-again", Text::new("Progress", "取得进展"), Text::new(
             "When all faults have been repaired and clients send requests, an update passes again.",
             "所有故障都恢复之后，只要客户端请求，就会再有更新通过。",
-        ), progress(passed)),
+        ), progress_monitor(passed)),
     ]
 }
 

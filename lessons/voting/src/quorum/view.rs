@@ -13,7 +13,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{SceneSet, Tint};
 use kit::session::{Place, ViewRow};
-use kit::{disk_row, joined, memory_row, row_if, spot, strung};
+use kit::{disk_row, join_with, joined, memory_row, row_if, spot};
 
 /// The colours of a read quorum and of a write quorum.
 const READ: Tint = Tint(5);
@@ -94,7 +94,7 @@ impl ModePicture for Quorum {
             let members = self.representative_ids().filter(|id| ids.contains(id));
             match ids {
                 [] => say!(lang, "nobody", "无"),
-                _ => strung(members.map(|id| self.name(id)), " "),
+                _ => join_with(members.map(|id| self.name(id)), " "),
             }
         };
         let (readers, writers, shared) = (names(&read), names(&write), names(&both));
@@ -157,7 +157,7 @@ fn phase_rows(quorum: &Quorum, waiting: &Waiting, lang: Lang) -> Vec<ViewRow> {
         Phase::Inquiring(answers) => {
             let answers = answers.iter();
             let answers = answers.map(|answer| format!("{}: v{}", quorum.name(answer.from), answer.version));
-            vec![memory_row(lang.pick("answers", "答复"), strung(answers, ", "))]
+            vec![memory_row(lang.pick("answers", "答复"), join_with(answers, ", "))]
         }
         Phase::Asking { version, value, agreed, refused } => vec![
             memory_row(lang.pick("asks for", "请求更新为"), format!("v{version} = {value}")),

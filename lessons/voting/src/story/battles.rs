@@ -10,7 +10,7 @@ use crate::{Mode, Record, World, lies};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, What};
 use kit::session::playground::{Outcome, Played, Sentence};
-use kit::{add_once, ask, strung};
+use kit::{add_once, ask, join_with};
 
 /// The commander of the stories.
 pub const G1: NodeId = NodeId(0);
@@ -91,7 +91,7 @@ pub fn battles<'a>(played: &Played<'a, Voting>) -> Vec<Battle<'a>> {
 }
 
 fn names(ids: impl Iterator<Item = NodeId>, lang: Lang) -> String {
-    strung(ids.map(|id| format!("G{id}")), lang.pick(", ", "、"))
+    join_with(ids.map(|id| format!("G{id}")), lang.pick(", ", "、"))
 }
 
 impl<'a> Battle<'a> {
@@ -176,7 +176,7 @@ impl<'a> Battle<'a> {
         let [order, opposite] = [self.order, self.order.opposite()].map(|it| words::order(it, lang));
         let [attack, retreat] = [Order::Attack, Order::Retreat].map(|order| {
             let orders = self.sent.iter().filter(|sent| (sent.from, sent.order) == (commander, order));
-            strung(orders.map(|sent| format!("G{}", sent.to)), lang.pick(" and ", " 和 "))
+            join_with(orders.map(|sent| format!("G{}", sent.to)), lang.pick(" and ", " 和 "))
         });
         let liar = self.liars.first().copied();
         let words = match liar {

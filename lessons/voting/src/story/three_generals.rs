@@ -34,7 +34,9 @@ pub const SCRIPT: Script = Script::new(
     questions,
 )
 .playground(playground)
-.demonstration(&["three-generals"], &["two-traitors"]);
+.demonstration_only()
+.gives_away_tasks(&["three-generals"])
+.recommends_tasks(&["two-traitors"]);
 
 const CARDS: &[Card] = &[
     Card::new("viewpoint", everybody_runs)

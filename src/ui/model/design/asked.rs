@@ -134,7 +134,9 @@ impl Asked {
         let problem = |level: Level| {
             let (cell, name) = (self.cell.filter(|cell| !level.incidents().contains(cell)), level.mention());
             let incident_error = cell.map(|it| {
-                kit::both(|lang| say!(lang, "{} has no incident `{}`", "{}没有 `{}` 这种事故", name.get(lang), it.id()))
+                kit::bilingual(|lang| {
+                    say!(lang, "{} has no incident `{}`", "{}没有 `{}` 这种事故", name.get(lang), it.id())
+                })
             });
             self.choices.and_then(|choices| level.refusal(choices)).or(incident_error)
         };

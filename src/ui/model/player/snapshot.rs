@@ -123,7 +123,7 @@ fn properties_with_exceptions(run: &dyn Session) -> Vec<PropertyView> {
     let mut properties = run.properties();
     for property in properties.iter_mut().filter(|it| it.verdict == Verdict::Holding) {
         if let Some(exception) = run.exception(property.id) {
-            property.claim = kit::both(|lang| [property.claim.get(lang), exception.get(lang)].join(" "));
+            property.claim = kit::bilingual(|lang| [property.claim.get(lang), exception.get(lang)].join(" "));
         }
     }
     properties

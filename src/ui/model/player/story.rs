@@ -102,8 +102,8 @@ pub fn start_replay_without(player: &mut RunPlayer) {
     let end = replay.status();
     player.replay_without = Some(ReplayWithout {
         card: offer.card,
-        story_outcome: kit::both(|lang| story.outcome(offer.card, lang)),
-        replay_outcome: kit::both(|lang| replay.outcome(offer.card, lang)),
+        story_outcome: kit::bilingual(|lang| story.outcome(offer.card, lang)),
+        replay_outcome: kit::bilingual(|lang| replay.outcome(offer.card, lang)),
         ends_at: end.now,
     });
     let card_before = player.snapshot.cards.iter().filter_map(|card| card.reached).nth_back(1);

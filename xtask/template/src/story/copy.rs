@@ -28,7 +28,7 @@ const CARDS: &[Card] = &[
     // `catching` marks an act that needs a message in flight.
     Card::new("copied", |world, _| on_its_way(world) >= 2)
         .act(copy_or_tell)
-        .catching()
+        .waits_for_message()
         .pins(|seen| vec![seen.message(|_| true)]),
     Card::new("taken", takes).pins(|seen| vec![seen.message(|_| true), seen.fact(RECEIVER, "number")]),
     // A replay repeats the acts with other settings. Its words are under `without.<id>`.

@@ -44,7 +44,7 @@ impl<P: Protocol> Card<P> {
     }
 
     /// Its act is done to a message, and has to wait for one.
-    pub const fn catching(mut self) -> Self {
+    pub const fn waits_for_message(mut self) -> Self {
         self.step.catches = true;
         self
     }
@@ -141,14 +141,21 @@ impl<P: Protocol> Script<P> {
         self
     }
 
-    /// Its runs solve no task. A student can solve the tasks that it `gives_away` by imitating it, and its end
-    /// recommends those that it `leads_to`. Its track must set the parameter `story`.
-    pub const fn demonstration(
-        mut self,
-        gives_away: &'static [&'static str],
-        leads_to: &'static [&'static str],
-    ) -> Self {
-        self.demonstration = Some(Demonstration { gives_away, leads_to });
+    /// Makes the story a demonstration, whose runs solve no task. Its track must set the parameter `story`.
+    pub const fn demonstration_only(mut self) -> Self {
+        self.demonstration = Some(Demonstration { gives_away: &[], leads_to: &[] });
+        self
+    }
+
+    /// The tasks that a student can solve by imitating this demonstration.
+    pub const fn gives_away_tasks(mut self, tasks: &'static [&'static str]) -> Self {
+        self.demonstration.as_mut().expect("call `demonstration_only` first").gives_away = tasks;
+        self
+    }
+
+    /// The tasks that the end of this demonstration recommends.
+    pub const fn recommends_tasks(mut self, tasks: &'static [&'static str]) -> Self {
+        self.demonstration.as_mut().expect("call `demonstration_only` first").leads_to = tasks;
         self
     }
 

@@ -196,7 +196,7 @@ impl<'a> Step<'a> {
 
     /// The server that announced that it leads.
     pub fn new_leader(&self) -> Option<NodeId> {
-        kit::told(self.records, |node, note| note.announces_leader().then_some(node))
+        kit::find_in_notes(self.records, |node, note| note.announces_leader().then_some(node))
     }
 
     /// What a server's handler sent to servers. A copy that an act made is left out.

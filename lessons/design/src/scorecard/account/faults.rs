@@ -141,7 +141,7 @@ impl Trial {
                 at: *at,
                 until: inputs[index..].iter().find(|(_, later, _)| repairs(later, input)).map(|(at, ..)| *at),
                 parts: affected_nodes(input, *node).into_iter().map(part).collect(),
-                words: kit::both(|lang| tidy_sentence(&sentence(lang))),
+                words: kit::bilingual(|lang| tidy_sentence(&sentence(lang))),
             })
         };
         inputs.iter().enumerate().filter_map(fault).collect()
