@@ -337,7 +337,7 @@ mod tests {
     #[test]
     fn a_site_with_the_ordinary_standard_library_has_budgets_of_its_own() {
         let check = |kib: u64| verdict(&[Load { has_small_std: false, ..load(Budget::First, "raft", &[kib * 1024]) }]);
-        assert!(check(375).is_ok() && check(376).is_err());
+        assert!(check(378).is_ok() && check(379).is_err());
     }
 
     #[test]
