@@ -1,5 +1,13 @@
-//! Renders the prose of the lessons at build time. The site's build writes it to files that the page
-//! fetches; the build script writes it to the table behind `lessons::prose`.
+//! Reads the lessons' files at build time. The parameter `lessons` is always a folder with a subfolder for each lesson.
+//!
+//! - [`texts`] renders the Markdown prose as HTML. The site's build writes the result to files that the page fetches,
+//!   and the build script compiles it into `lessons::prose`.
+//! - [`records`], [`stored_runs`], [`indexes`] and [`tile_pictures`] embed other files in the program. Each returns a
+//!   *table*: the Rust source of a slice, `&[…]`, for use with `include!`.
+//! - [`sources`] and [`stored_run_sources`] list input files, so that a build script can run again when one changes.
+//!
+//! A *stored run* is a simulation that ships with a lesson, such as a task's solution. Its *link* is the text that
+//! encodes it in an address. A lesson's `runs.txt` has a line `NAME LINK` for each.
 
 pub mod code;
 pub mod formula;
@@ -22,26 +30,34 @@ pub fn texts(lessons: &Path) -> Result<Vec<Text>, String> {
     for folder in folders(lessons)? {
         let lesson = lesson_name(&folder)?;
         let glossary = glossary_of(&folder)?;
-        let first = texts.len();
-        for (index, (_, tag)) in FILES.into_iter().enumerate() {
+        let lesson_start = texts.len();
+        for (lang_index, (_, tag)) in FILES.into_iter().enumerate() {
             let path = folder.join(format!("{tag}.md"));
             let source = read(&path, "every lesson has its prose in en.md and zh-CN.md")?;
             let path = path.display().to_string();
-            texts.push(text(&lesson, &glossary, index, (&path, &source))?);
+            texts.push(text(&lesson, &glossary, lang_index, (&path, &source))?);
         }
-        luck::check_languages(&texts[first..])?;
+        // A question whose answer depends on chance must be marked so in both languages.
+        luck::check_languages(&texts[lesson_start..])?;
     }
     Ok(texts)
 }
 
-/// Renders one lesson's prose in the language at `index` of [`FILES`]. Errors name `path`.
-pub fn text(lesson: &str, glossary: &Glossary, index: usize, (path, source): (&str, &str)) -> Result<Text, String> {
-    let (lang, tag) = FILES[index];
-    let mut sections = sections(path, source, &Forms::new(glossary, index))?;
+/// Renders `source`, one lesson's Markdown in the language at `lang_index` of [`FILES`]. `path` is for error messages.
+pub fn text(
+    lesson: &str,
+    glossary: &Glossary,
+    lang_index: usize,
+    (path, source): (&str, &str),
+) -> Result<Text, String> {
+    let (lang, tag) = FILES[lang_index];
+    let term_spellings = Forms::new(glossary, lang_index);
+    let mut sections = sections(path, source, &term_spellings)?;
+    // Fails if the glossary has a term that the prose never uses.
     glossary.is_used(tag, &sections)?;
-    let on_stage = glossary.on_stage(index).into_iter();
-    let on_stage = on_stage.filter(|(_, rows)| !rows.is_empty());
-    sections.extend(on_stage.map(Section::plain));
+    // The stage needs parts of the glossary too, such as its legend. They reach the page as extra sections.
+    let stage_data = glossary.on_stage(lang_index).into_iter().filter(|(_, rows)| !rows.is_empty());
+    sections.extend(stage_data.map(Section::plain));
     Ok(Text { lesson: lesson.to_owned(), lang, tag, sections })
 }
 
@@ -53,14 +69,17 @@ pub fn sources(lessons: &Path) -> Result<Vec<PathBuf>, String> {
 
 /// What a lesson's prose is made from.
 const SOURCES: [&str; 3] = ["glossary.txt", "en.md", "zh-CN.md"];
-/// What tests record of a lesson.
+/// The files that a lesson's tests generate.
 const RECORDED: [&str; 3] = ["runs.txt", "digests.txt", "measured.txt"];
 
-/// Where a lesson has a file. What tests write is in `recorded/`, and what must never change in `released/`. A lesson from a
-/// template before 0.1.6 has those files at the top of its folder, with all others.
+/// Finds the file `name` in a lesson's folder. It looks in `recorded/` (files that tests generate), in `released/`
+/// (files frozen by a release), and then in the folder itself, where lessons created before 0.1.6 keep everything.
 #[doc(hidden)]
 pub fn find_file(folder: &Path, name: &str) -> Option<PathBuf> {
-    ["recorded", "released", ""].into_iter().map(|part| folder.join(part).join(name)).find(|path| path.exists())
+    ["recorded", "released", ""]
+        .into_iter()
+        .map(|subfolder| folder.join(subfolder).join(name))
+        .find(|path| path.exists())
 }
 
 /// The path of a file that tests write, even if it does not exist yet.
@@ -81,7 +100,7 @@ fn glossary_of(folder: &Path) -> Result<Glossary, String> {
     Glossary::parse(&path.display().to_string(), &source)
 }
 
-/// The stored runs of every lesson: its name, and a line for each run with its name and link.
+/// Each lesson's name, and the content of its `runs.txt`.
 pub fn runs(lessons: &Path) -> Result<Vec<(String, String)>, String> {
     let per_lesson = |folder: PathBuf| {
         let path = record_path(&folder, "runs.txt");
@@ -95,27 +114,24 @@ pub fn runs(lessons: &Path) -> Result<Vec<(String, String)>, String> {
     folders(lessons)?.into_iter().map(per_lesson).collect()
 }
 
-/// A table for tests in a browser, which can read no folder, as Rust source: (lesson, file, content) of each lesson's
-/// prose and records. It only names the files, so that a change of one compiles the tests and not the library.
+/// A table of (lesson, file name, content) with each lesson's prose sources and generated files, for tests that run in
+/// a browser and so cannot read files. The contents are `include_str!` calls: editing a file then leaves the table
+/// unchanged, and recompiles only the tests.
 pub fn records(lessons: &Path) -> Result<String, String> {
     let mut table = "&[\n".to_owned();
     for folder in folders(lessons)? {
         let lesson = lesson_name(&folder)?;
         for file in SOURCES.into_iter().chain(RECORDED) {
-            let path = std::path::absolute(if RECORDED.contains(&file) {
-                record_path(&folder, file)
-            } else {
-                folder.join(file)
-            });
-            let path = path.map_err(|error| format!("{}: {error}", folder.display()))?;
+            let path = if RECORDED.contains(&file) { record_path(&folder, file) } else { folder.join(file) };
+            let path = std::path::absolute(path).map_err(|error| format!("{}: {error}", folder.display()))?;
             table += &format!("    ({lesson:?}, {file:?}, include_str!({path:?})),\n");
         }
     }
     Ok(table + "]\n")
 }
 
-/// The links of the runs which the site stores or has stored, as Rust source: a text for each lesson, with a link on
-/// each line. Most runs of a release are still stored, so each link is given once.
+/// A table with one string for each lesson: the links of its stored runs, from this version and all earlier releases,
+/// one on each line and without duplicates.
 pub fn stored_runs(lessons: &Path) -> Result<String, String> {
     let mut table = "&[\n".to_owned();
     for folder in folders(lessons)? {
@@ -133,17 +149,17 @@ pub fn stored_runs(lessons: &Path) -> Result<String, String> {
     Ok(table + "]\n")
 }
 
-/// The text of each lesson's `index.txt` after the lesson's name, as a table in Rust, and the files that it is made of.
+/// A table of (lesson, content of its `index.txt`), and the paths read. That file has the stories' search terms.
 pub fn indexes(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
     table_of(lessons, "index.txt", "it lists the terms by which a story is found")
 }
 
-/// Like [`indexes`], for each lesson's `tile.svg`.
+/// A table of (lesson, content of its `tile.svg`), and the paths read. That file is the lesson's thumbnail.
 pub fn tile_pictures(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
     table_of(lessons, "tile.svg", "it is the picture on the lesson's tile")
 }
 
-/// Like [`indexes`], for each lesson's `runs.txt`.
+/// A table of (lesson, content of its `runs.txt`), and the paths read.
 #[doc(hidden)]
 pub fn run_tables(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
     table_of(lessons, "runs.txt", "it lists a lesson's stored runs")
@@ -168,32 +184,33 @@ pub fn stored_run_sources(lessons: &Path) -> Result<Vec<PathBuf>, String> {
     Ok(lists.collect::<Result<Vec<_>, _>>()?.concat())
 }
 
-/// A lesson's `runs.txt`, which a new lesson may lack yet, and the `released*.txt` of each release that had the lesson.
+/// The files that list a lesson's stored runs: `runs.txt`, which may not exist yet, and each release's `released*.txt`.
 fn run_lists(folder: &Path) -> Result<Vec<PathBuf>, String> {
-    let at = |error: std::io::Error| format!("{}: {error}", folder.display());
+    let with_path = |error: std::io::Error| format!("{}: {error}", folder.display());
     let mut lists = vec![record_path(folder, "runs.txt")];
     let released = folder.join("released");
     let folder = if released.is_dir() { &released } else { folder };
-    for entry in fs::read_dir(folder).map_err(at)? {
-        let name = entry.map_err(at)?.file_name();
+    for entry in fs::read_dir(folder).map_err(with_path)? {
+        let name = entry.map_err(with_path)?.file_name();
         let name = name.to_string_lossy();
         if name.starts_with("released") && name.ends_with(".txt") {
             lists.push(folder.join(&*name));
         }
     }
+    // `runs.txt` stays first. The others are sorted, since `read_dir` has no fixed order.
     lists[1..].sort();
     Ok(lists)
 }
 
-/// A folder of this name is not taken for a lesson.
+/// The name of the library that lessons are built on. A folder of this name among the lessons is skipped.
 pub const KIT: &str = "kit";
 
 /// The folders of lessons, in order, so that the output is the same on every machine.
 fn folders(parent: &Path) -> Result<Vec<PathBuf>, String> {
-    let at = |error: std::io::Error| format!("{}: {error}", parent.display());
+    let with_path = |error: std::io::Error| format!("{}: {error}", parent.display());
     let mut found = Vec::new();
-    for entry in fs::read_dir(parent).map_err(at)? {
-        let path = entry.map_err(at)?.path();
+    for entry in fs::read_dir(parent).map_err(with_path)? {
+        let path = entry.map_err(with_path)?.path();
         if path.is_dir() && !path.ends_with(KIT) {
             found.push(path);
         }
@@ -202,6 +219,7 @@ fn folders(parent: &Path) -> Result<Vec<PathBuf>, String> {
     Ok(found)
 }
 
+/// Reads a file. An error ends with `purpose`, which tells the author why the file is needed.
 fn read(path: &Path, purpose: &str) -> Result<String, String> {
     fs::read_to_string(path).map_err(|error| format!("{}: {error}; {purpose}", path.display()))
 }

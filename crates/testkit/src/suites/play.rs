@@ -1,5 +1,13 @@
-//! Plays pairs of random acts frame by frame, on a laptop's and a phone's stage. Checks that the messages' labels can
-//! be read, and that the account of the acts is complete and true.
+//! Simulates a reader who experiments with a lesson, on a laptop's and a phone's stage.
+//!
+//! An *act* is one thing that the reader does, such as crashing a node. For each seed, the test does two random acts
+//! and plays the run frame by frame. It checks two things:
+//!
+//! - The messages' labels (their *words*) can be read: few are too brief, too fast or overlapping.
+//! - The account, which tells in chapters of lines what followed the acts, is complete and agrees with the trace.
+//!
+//! A frame is built as on the page: a `Staging` says what to show, a `Layout` places the nodes, and the `Board` is the
+//! resulting picture, with a sprite for each message. The `ReadingClock` sets the speed of playback.
 //!
 //! With `NETSPLIT_TOLD=FOLDER`, the accounts are also written there for review.
 
@@ -24,24 +32,66 @@ const PHONE_STAGE: Point = STAGES[1];
 /// The height of that phone's stage above a table of nodes.
 const DISCS_HEIGHT: f64 = 219.0;
 const FRAME_S: f64 = 0.05;
-/// How many kinds of act `choose` knows. Each seed begins with a different kind.
-const KINDS: u64 = 13;
-/// The kind that restarts a node if one is down, and otherwise crashes one.
-const CRASH_OR_RESTART: u64 = KINDS - 1;
+const STEPS_PER_ADVANCE_MAX: u32 = 600;
+/// How long the run plays after each act.
+const SECONDS_PER_ACT: u32 = 5;
+/// The step from which the account attributes acts to the reader ("You crashed S1"): all of them.
+const READER_ACTS_FROM: u32 = 0;
 /// From this many nodes on, playback keeps a steady speed and messages have no labels, so nothing is measured.
 const CROWD_NODES_MIN: usize = 20;
 /// The share of labels that may be too brief, too fast or overlapping.
 const FLAWED_PERCENT_MAX: u32 = 5;
+/// The longest time, in seconds, for which no message may be in flight while events are pending.
 const STILL_S_MAX: f64 = 2.0;
 /// A label that moves faster, in pixels a second, cannot be read.
 const LABEL_SPEED_MAX: f64 = 350.0;
 /// How long a label must be visible, in seconds.
 const LABEL_VISIBLE_S_MIN: f64 = 1.2;
 
+#[derive(Copy, Clone, PartialEq)]
+enum Act {
+    Crash,
+    CutLink,
+    Partition,
+    Request,
+    Drop,
+    Delay,
+    Duplicate,
+    Pause,
+    Slow,
+    SkewClock,
+    WipeDisk,
+    Lie,
+    /// Restarts a node if one is down, and otherwise crashes one.
+    CrashOrRestart,
+}
+
+const ACTS: &[Act] = &[
+    Act::Crash,
+    Act::CutLink,
+    Act::Partition,
+    Act::Request,
+    Act::Drop,
+    Act::Delay,
+    Act::Duplicate,
+    Act::Pause,
+    Act::Slow,
+    Act::SkewClock,
+    Act::WipeDisk,
+    Act::Lie,
+    Act::CrashOrRestart,
+];
+const ACT_COUNT: u64 = ACTS.len() as u64;
+
+/// The act with this number. Numbers wrap around, so that a seed can serve as one.
+fn nth_act(number: u64) -> Act {
+    ACTS[(number % ACT_COUNT) as usize]
+}
+
 /// A run on a stage, and what was measured of it.
 struct StagedRun {
     run: Box<dyn Session>,
-    /// The acts before this step are the page's.
+    /// The step at which the reader takes over. Earlier inputs set the lesson up, and are not in the account.
     first_step: u32,
     account: Account,
     clock: ReadingClock,
@@ -69,20 +119,22 @@ struct Figures {
     too_brief: (u32, u32),
     too_fast: (u32, u32),
     overlapping: (u32, u32),
-    /// Messages that lost their words on the way.
+    /// Messages whose label disappeared in flight.
     silenced: (u32, u32),
     longest_still_s: f64,
 }
 
-fn count(pair: &mut (u32, u32), is_flawed: bool) {
-    *pair = (pair.0 + 1, pair.1 + u32::from(is_flawed));
+fn count((checked, failed): &mut (u32, u32), is_flawed: bool) {
+    *checked += 1;
+    *failed += u32::from(is_flawed);
 }
 
 impl StagedRun {
     /// What the stage shows now, and its size.
     fn staging(&self) -> (Staging, Point) {
-        let mut staging =
-            self.run.staging(self.clock.linger(self.run.status().now).unwrap_or_default(), None, Lang::En);
+        let lost_messages_linger = self.clock.linger(self.run.status().now).unwrap_or_default();
+        let mut staging = self.run.staging(lost_messages_linger, None, Lang::En);
+        // As on the page, a list below the stage names the messages whose labels find no room.
         staging.has_list = true;
         let has_table = self.size == PHONE_STAGE && TableView::read(&*self.run, &mut staging, Lang::En).is_some();
         (staging, if has_table { Point { y: DISCS_HEIGHT, ..self.size } } else { self.size })
@@ -118,7 +170,7 @@ impl StagedRun {
                 is_catching: false,
                 until: Micros::MAX,
                 length_px: &length_px,
-                advance: |run, until| run.advance(until, 600),
+                advance: |run, until| run.advance(until, STEPS_PER_ADVANCE_MAX),
             };
             self.clock.frame(&mut *self.run, FRAME_S, &viewing);
             self.draw();
@@ -126,12 +178,15 @@ impl StagedRun {
         }
     }
 
+    /// Adds the present frame to the statistics.
     fn measure(&mut self) {
         let (status, figures) = (self.run.status(), &mut self.figures);
         let all = self.board.scene.messages.iter().zip(&self.board.sprites);
         let flying = || all.clone().filter(|(message, _)| message.lost.is_none());
         self.still_s = if flying().next().is_some() || status.next_at.is_none() { 0.0 } else { self.still_s + FRAME_S };
         figures.longest_still_s = figures.longest_still_s.max(self.still_s);
+
+        // Labels that overlap in this frame.
         let places = self.board.places(status.now);
         let labels = all.clone().zip(&places).filter(|((it, sprite), _)| it.lost.is_none() && sprite.look.has_words());
         let labels: Vec<Area> = labels.map(|((_, sprite), at)| Area { at: *at, size: sprite.look.size() }).collect();
@@ -141,10 +196,12 @@ impl StagedRun {
                 labels.iter().enumerate().any(|(other, area)| other != k && area.meets(label)),
             );
         }
-        let before = core::mem::take(&mut self.tracked);
+
+        // Labels that have vanished or moved too far since the previous frame.
+        let previous_frame = core::mem::take(&mut self.tracked);
         for ((message, sprite), at) in all.clone().zip(places) {
             let has_words = sprite.look.has_words();
-            let last = before.iter().find(|last| last.id == message.id);
+            let last = previous_frame.iter().find(|last| last.id == message.id);
             if let Some(TrackedMessage { at: was_at, has_words: had_words, .. }) = last {
                 count(&mut figures.silenced, *had_words && !has_words);
                 if *had_words && message.lost.is_none() {
@@ -154,7 +211,9 @@ impl StagedRun {
             let visible_s = last.map_or(0.0, |last| last.visible_s) + FRAME_S;
             self.tracked.push(TrackedMessage { id: message.id, visible_s, at, has_words });
         }
-        for TrackedMessage { id, visible_s, .. } in before.iter().filter(|last| last.has_words) {
+
+        // Labelled messages that have left the stage too soon. Half a frame allows for rounding.
+        for TrackedMessage { id, visible_s, .. } in previous_frame.iter().filter(|last| last.has_words) {
             if self.tracked.iter().all(|now| now.id != *id) {
                 count(&mut figures.too_brief, *visible_s < LABEL_VISIBLE_S_MIN - FRAME_S / 2.0);
             }
@@ -173,59 +232,61 @@ impl StagedRun {
         assert_eq!(board.covered_words(now), [""; 0], "{name}");
     }
 
-    /// The inputs of the nth kind of act, on things that chance picks.
-    fn choose(&self, kind: u64, random: &mut Random) -> Option<Vec<Input>> {
+    /// The inputs that do `act` to a random node, link or message; `None` if there is no such target.
+    fn inputs_for(&self, act: Act, random: &mut Random) -> Option<Vec<Input>> {
         let mut pick = |count: usize| (count > 0).then(|| random.below(count as u64) as usize);
         let (scene, nodes) = (&self.board.scene, self.run.nodes());
         let servers: Vec<NodeId> = nodes.iter().filter(|(.., is_server)| *is_server).map(|(id, ..)| *id).collect();
         let flying: Vec<&SceneMessage> = scene.messages.iter().filter(|message| message.lost.is_none()).collect();
         let mut node_fault = |fault| Some(vec![Input::node(servers[pick(servers.len())?], fault)]);
-        Some(match kind % KINDS {
-            7 => node_fault(NodeFault::Pause)?,
-            8 => node_fault(NodeFault::Slow(Micros::from_ms(50)))?,
-            9 => node_fault(NodeFault::Skew(500_000))?,
-            10 => {
+        Some(match act {
+            Act::Pause => node_fault(NodeFault::Pause)?,
+            Act::Slow => node_fault(NodeFault::Slow(Micros::from_ms(50)))?,
+            Act::SkewClock => node_fault(NodeFault::Skew(500_000))?,
+            Act::WipeDisk => {
                 let node = servers[pick(servers.len())?];
                 [NodeFault::Crash, NodeFault::RestartWiped].map(|fault| Input::node(node, fault)).into()
             }
-            11 => {
+            Act::Lie => {
                 let node = servers[pick(servers.len())?];
                 let lies = self.run.lies(node);
                 vec![Input::node(node, NodeFault::Lie(lies[pick(lies.len())?].lie))]
             }
-            0 => node_fault(NodeFault::Crash)?,
-            CRASH_OR_RESTART => match scene.nodes.iter().find(|node| node.vital == Vital::Down) {
+            Act::Crash => node_fault(NodeFault::Crash)?,
+            Act::CrashOrRestart => match scene.nodes.iter().find(|node| node.vital == Vital::Down) {
                 Some(down) => vec![Input::node(down.id, NodeFault::Restart)],
                 None => node_fault(NodeFault::Crash)?,
             },
-            1 => {
+            Act::CutLink => {
                 let link = &scene.links[pick(scene.links.len())?];
                 vec![Input::Cut(link.a, link.b), Input::Cut(link.b, link.a)]
             }
-            2 => {
-                let (mut rest, mut few) = (servers, Vec::new());
+            Act::Partition => {
+                let (mut rest, mut smaller_side) = (servers, Vec::new());
                 for _ in 0..rest.len() / 2 {
-                    few.push(rest.remove(pick(rest.len())?));
+                    smaller_side.push(rest.remove(pick(rest.len())?));
                 }
-                vec![Input::Partition(vec![Some(few).filter(|few| !few.is_empty())?, rest])]
+                vec![Input::Partition(vec![Some(smaller_side).filter(|smaller_side| !smaller_side.is_empty())?, rest])]
             }
-            3 => {
+            Act::Request => {
                 let choice = self.run.requests().into_iter().next()?;
                 vec![Input::Request(choice.node, choice.request)]
             }
-            // The kinds 4 to 6 are the faults of a message.
-            nth => {
-                let faults = [MessageFault::Drop, MessageFault::Delay(Micros::from_ms(200)), MessageFault::Duplicate];
-                vec![Input::Message(flying[pick(flying.len())?].id, faults[nth as usize - 4])]
+            Act::Drop => vec![Input::Message(flying[pick(flying.len())?].id, MessageFault::Drop)],
+            Act::Delay => {
+                vec![Input::Message(flying[pick(flying.len())?].id, MessageFault::Delay(Micros::from_ms(200)))]
             }
+            Act::Duplicate => vec![Input::Message(flying[pick(flying.len())?].id, MessageFault::Duplicate)],
         })
     }
 
-    /// Does an act of this kind, or of the next that is possible. Returns the account 5 s later. Asserts on the
-    /// way that the account only grows, and that *Undo* restores both the run and the account.
-    fn act(&mut self, kind: u64, random: &mut Random) -> Vec<Rc<Chapter>> {
+    /// Does the act with this number, or the next one that is possible, plays on, and returns the account. Asserts on
+    /// the way that the account only grows, and that *Undo* restores both the run and the account.
+    fn act(&mut self, number: u64, random: &mut Random) -> Vec<Rc<Chapter>> {
         let is_possible = |inputs: &Vec<Input>| self.run.check(&inputs[0]).is_ok();
-        let inputs = (kind..kind + 2 * KINDS).find_map(|kind| self.choose(kind, random).filter(is_possible));
+        // Each act gets two tries, since its random target may be unsuitable.
+        let mut candidates = (number..number + 2 * ACT_COUNT).map(nth_act);
+        let inputs = candidates.find_map(|act| self.inputs_for(act, random).filter(is_possible));
         let (status_before, digest_before, account_before) =
             (self.run.status(), self.run.digest(), chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
         for input in inputs.expect("some act is possible") {
@@ -233,10 +294,12 @@ impl StagedRun {
         }
         self.draw();
         self.reset_tracking();
+        // The narration judges the act by simulating copies of the run with and without it. `work` must finish them.
         let mut narration = Narration::of(&*self.run, self.first_step, None).expect("the act is found");
-        assert!(narration.work(self.run.status().now, &|| false));
+        let never_interrupt = || false;
+        assert!(narration.work(self.run.status().now, &never_interrupt));
         let mut reported = account_before.clone();
-        for _ in 0..5 {
+        for _ in 0..SECONDS_PER_ACT {
             self.play(1.0);
             let earlier =
                 core::mem::replace(&mut reported, chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
@@ -244,7 +307,8 @@ impl StagedRun {
             let stays = |(old, new): (&AccountLine, &AccountLine)| new.records.starts_with(&old.records);
             assert!(old.len() <= new.len() && old.iter().zip(&new).all(stays), "the account only grows");
         }
-        let [en, zh] = Lang::ALL.map(|lang| narration.report(&*self.run, self.first_step, 0, lang));
+        // The narration's report has the same parts in both languages.
+        let [en, zh] = Lang::ALL.map(|lang| narration.report(&*self.run, self.first_step, READER_ACTS_FROM, lang));
         assert_eq!((en.conclusion.is_some(), en.gauges.len()), (zh.conclusion.is_some(), zh.gauges.len()));
         let mut undone = self.run.fork().expect("a run of the kit");
         undone.take_back(status_before.step, status_before.now);
@@ -261,7 +325,8 @@ impl StagedRun {
         reported
     }
 
-    /// The account leaves nothing out, each line rests on rows of the trace, and Chinese has the same lines.
+    /// Asserts that the account leaves nothing out, that the trace supports each line, and that Chinese has the same
+    /// lines. Returns the text of both accounts.
     fn assert_account(&self, en: &[Rc<Chapter>], name: &str) -> String {
         let zh = chapters(&mut Account::default(), &*self.run, self.first_step, Lang::Zh);
         assert!(
@@ -274,20 +339,21 @@ impl StagedRun {
         assert!(untold.is_empty(), "{name}: {untold:?}");
         for line in &reported {
             assert!(evidence.supports(line), "{name}: {line:?}");
+            // Test the checker itself: it must reject a false sentence, and below an empty account.
             let mut falsified = line.clone();
             falsified.sentence = "Nobody becomes leader of term 99.".into();
             assert!(!evidence.supports(&falsified), "{name}: a false sentence passes");
         }
-        let has_note = reported.iter().any(|line| self.run.rank(line.records[0]) > Some(Rank::Detail));
-        assert!(!has_note || !evidence.untold(&[]).is_empty(), "{name}: an empty account passes");
-        let in_words =
+        let has_important_event = reported.iter().any(|line| self.run.rank(line.records[0]) > Some(Rank::Detail));
+        assert!(!has_important_event || !evidence.untold(&[]).is_empty(), "{name}: an empty account passes");
+        let chapter_text =
             |it: &Rc<Chapter>| it.lines.iter().fold(it.title.clone(), |all, line| all + "\n  " + &line.sentence) + "\n";
-        en.iter().chain(&zh).map(in_words).collect()
+        en.iter().chain(&zh).map(chapter_text).collect()
     }
 }
 
 fn chapters(account: &mut Account, run: &dyn Session, first_step: u32, lang: Lang) -> Vec<Rc<Chapter>> {
-    account.read(run, first_step, 0, lang);
+    account.read(run, first_step, READER_ACTS_FROM, lang);
     account.chapters(run)
 }
 
@@ -297,35 +363,41 @@ fn lines(chapters: &[Rc<Chapter>]) -> Vec<AccountLine> {
 
 pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
     let (id, mut figures, mut reported) = (entry.about.id, Figures::default(), String::new());
-    let settings = tracks(entry);
-    for seed in 0..seeds(KINDS) {
-        let (params, name) = (settings[seed as usize % settings.len()].clone(), format!("{id}, seed {seed}"));
-        let mut run = living_run_with(entry, params, seed, true).expect("the lesson opens");
+    let story_params = tracks(entry);
+    for seed in 0..seeds(ACT_COUNT) {
+        let (params, name) = (story_params[seed as usize % story_params.len()].clone(), format!("{id}, seed {seed}"));
+        // The lesson's autoplay run, in which a client keeps sending requests.
+        let from_first_request = true;
+        let mut run = living_run_with(entry, params, seed, from_first_request).expect("the lesson opens");
         run.set_questions(false);
         let is_crowd = run.nodes().len() >= CROWD_NODES_MIN;
-        let (clock, layout, board, size) =
-            (ReadingClock::default(), Layout::default(), Board::default(), STAGES[seed as usize / 2 % 2]);
-        let counted = if is_crowd { Figures::default() } else { core::mem::take(&mut figures) };
+        // Two seeds on the laptop alternate with two on the phone.
+        let size = STAGES[seed as usize / 2 % STAGES.len()];
+        // The statistics are handed from run to run. A crowded run gets its own, which are discarded.
+        let figures_so_far = if is_crowd { Figures::default() } else { core::mem::take(&mut figures) };
         let mut staged = StagedRun {
             first_step: run.status().step,
             account: Account::default(),
             run,
-            clock,
-            layout,
+            clock: ReadingClock::default(),
+            layout: Layout::default(),
             size,
-            board,
+            board: Board::default(),
             tracked: Vec::new(),
             still_s: 0.0,
-            figures: counted,
+            figures: figures_so_far,
         };
         let mut random = Random::stream(seed, 0);
         staged.draw();
         staged.reset_tracking();
-        staged.play(0.5 + random.below(4) as f64);
-        // `CRASH_OR_RESTART` is done twice, so that the second act is a restart.
-        let second = if seed % KINDS == CRASH_OR_RESTART { seed } else { random.below(KINDS) };
-        let [_, account] = [seed, second].map(|kind| {
-            let account = staged.act(kind, &mut random);
+        let warm_up_s = 0.5 + random.below(4) as f64;
+        staged.play(warm_up_s);
+        // The seed chooses the first act, so that all get a turn. `CrashOrRestart` is repeated to reach its restart.
+        let first_act = seed;
+        let second_act = if nth_act(first_act) == Act::CrashOrRestart { first_act } else { random.below(ACT_COUNT) };
+        // The account after the second act covers both.
+        let [_, account] = [first_act, second_act].map(|number| {
+            let account = staged.act(number, &mut random);
             staged.assert_legible_at_rest(&name);
             account
         });

@@ -1,13 +1,18 @@
-//! The guarantees given to clients: the safety monitors. They remember every write with its causal context.
+//! The monitors of the four guarantees given to clients. Each is called with the records of every step, and returns a
+//! description of the violation if it finds one.
 //!
-//! A *dot* is the unique id of a write. A write's *context* is the set of writes that its client had seen, which it
-//! replaces. A *home* is one of the N servers that keep a copy. Each monitor returns a description of the violation, if
-//! it finds one.
+//! - [`stale_read`] checks that a read includes every write that was answered before the read began.
+//! - [`no_lost_write`] checks that an answered write stays on some disk until another write replaces it.
+//! - [`true_siblings`] checks that *siblings*, the values that a key holds side by side, were written concurrently.
+//! - [`reversal`] checks that reads do not go back in time.
 //!
-//! The four guarantees are: a read includes every write answered before it ([`fresh_read`]), an answered write stays
-//! until it is replaced ([`no_lost_write`]), values kept side by side are concurrent ([`true_siblings`]), and reads do
-//! not go back in time ([`new_then_old`]). A vector *covers* a dot if it knows of that write, and a register *holds* a
-//! dot if it still has that write's value.
+//! A *dot* is the id of a write. A version vector *covers* a dot if it knows of that write, and a register *holds* a
+//! dot if it still has that write's value. A write's *context* is the vector of the writes that its client had seen,
+//! which it replaces. A *home* is one of the N servers that keep a copy; W servers must store a write before it is
+//! answered. With `sloppy` quorums, a spare server may *stand in* for a home that does not answer.
+//!
+//! No write survives the loss of all disks that have it. Once that may have happened ([`Losses`]), the monitors forget
+//! the earlier writes instead of reporting them. The `_regardless` monitors make no such exception.
 
 use crate::protocol::{Command, Disk, Dot, KEYS_MAX, Note, Quorums, Register, Reply, Sibling, VersionVector};
 use crate::words::{dot, value};
@@ -17,15 +22,15 @@ use kit::{add_once, answers, bilingual, find_in_notes, join_with, noted, notes};
 
 /// Once there are this many writes, those no longer on any disk are forgotten, except the most recent.
 const WRITES_MAX: usize = 128;
-/// This many of the most recent writes may still be in flight.
-const LATEST: usize = 64;
+/// This many of the most recent writes are always kept, since they may still be on their way to a disk.
+const RECENT_WRITES: usize = 64;
 
-/// The state of every key on every disk.
+/// The parts of all disks. A disk has one part for each key, which is itself of the type `Disk`.
 pub fn parts(world: &World<Quorums>) -> impl Iterator<Item = &Disk> {
     world.slots().iter().flat_map(|slot| slot.disk.parts())
 }
 
-/// A write that a coordinator took. Each key has its own actors, so dots differ across keys.
+/// A write that a coordinator accepted. Writes to different keys never share a dot.
 #[derive(Clone, Hash, Debug)]
 struct Write {
     key: u8,
@@ -37,14 +42,14 @@ struct Write {
     is_answered: bool,
 }
 
-/// The homes that lost their disks since all copies were whole.
+/// The servers that have lost their disks since the last time that no home was waiting to be refilled.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct Losses(Vec<NodeId>);
 
 impl Losses {
-    /// Whether enough disks were lost that acknowledged writes may be gone: W homes before all copies were restored,
-    /// or any disk if stand-ins count. Earlier writes are then no longer guaranteed.
-    fn are_too_many(&mut self, world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
+    /// Records a disk that is lost in this step, and returns whether an answered write may be gone with it. That takes
+    /// W lost homes, or any one disk if there are stand-ins.
+    fn record_and_check(&mut self, world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
         let quorums = world.protocol();
         let started_empty = |id, note: &Note| (*note == Note::Empty).then_some(id);
         let Some(id) = find_in_notes(records, started_empty) else {
@@ -55,14 +60,17 @@ impl Losses {
             return false;
         };
         add_once(&mut self.0, id);
-        quorums.sloppy || !quorums.is_home(id) || self.0.len() >= usize::from(quorums.w)
+        let is_one_loss_enough = quorums.sloppy || !quorums.is_home(id);
+        is_one_loss_enough || self.0.len() >= usize::from(quorums.w)
     }
 }
 
 /// Hits when so many disks are lost that the earlier writes are no longer guaranteed.
 pub fn too_many_lost(losses: &mut Losses, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     let w = world.protocol().w;
-    losses.are_too_many(world, records).then(|| match world.protocol().sloppy || losses.0.len() < usize::from(w) {
+    let are_too_many = losses.record_and_check(world, records);
+    let is_due_to_stand_ins = world.protocol().sloppy || losses.0.len() < usize::from(w);
+    are_too_many.then(|| match is_due_to_stand_ins {
         true => Text::new(
             "a disk was lost, and with stand-ins that can lose an answered write.",
             "有一块磁盘丢失了，而在有替补时，这就可能丢失已答复的写入。",
@@ -79,6 +87,14 @@ pub fn too_many_lost(losses: &mut Losses, world: &World<Quorums>, records: &[Rec
     })
 }
 
+// The arguments of `Writes::unreplaced`: which writes count as replacing an earlier one.
+const BY_ANY_WRITE: fn(&Write) -> bool = |_| true;
+const BY_ANSWERED_WRITE: fn(&Write) -> bool = |write| write.is_answered;
+
+fn is_on_some_disk(world: &World<Quorums>, write: &Write) -> bool {
+    parts(world).any(|part| part.register.holds(write.dot))
+}
+
 /// The writes of a run. Old ones that are on no disk are eventually dropped.
 #[derive(Clone, Hash, Debug, Default)]
 pub struct Writes {
@@ -91,7 +107,7 @@ pub struct Writes {
 impl Writes {
     /// Records a step. Returns true if too many disks were lost, in which case the earlier writes are forgotten.
     fn observe(&mut self, world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
-        let is_guarantee_lost = !self.excuses_nothing && self.losses.are_too_many(world, records);
+        let is_guarantee_lost = !self.excuses_nothing && self.losses.record_and_check(world, records);
         if is_guarantee_lost {
             self.all.clear();
         }
@@ -99,17 +115,18 @@ impl Writes {
         is_guarantee_lost
     }
 
-    /// Whether an answered value is lost although its writer had seen an older one.
+    /// Whether a *successor*, an answered value that replaced an older one, is on no disk although nothing replaced it.
     pub(crate) fn is_successor_lost(&self, world: &World<Quorums>) -> bool {
-        self.unreplaced(|_| true).any(|write| {
+        self.unreplaced(BY_ANY_WRITE).any(|write| {
+            // The empty vector descends only from an empty one.
             let has_empty_context = || VersionVector::default().descends_from(&write.context);
-            !write.is_deletion && !has_empty_context() && !parts(world).any(|part| part.register.holds(write.dot))
+            !write.is_deletion && !has_empty_context() && !is_on_some_disk(world, write)
         })
     }
 
     /// Whether this is a value that a client has deleted.
-    pub(crate) fn is_deleted(&self, one: &Sibling) -> bool {
-        one.value.is_some() && self.all.iter().any(|write| write.is_deletion && write.context.covers(one.dot))
+    pub(crate) fn is_deleted(&self, sibling: &Sibling) -> bool {
+        sibling.value.is_some() && self.all.iter().any(|write| write.is_deletion && write.context.covers(sibling.dot))
     }
 
     /// Adds the writes and the answers of a step.
@@ -117,9 +134,10 @@ impl Writes {
         for (id, note) in notes(records) {
             if let Note::Took { dot, value, context } = note {
                 self.prune(world);
-                let taken = world.node(id).and_then(|node| node.running().last());
+                // The note lacks the key. The write is the newest of the requests that this server coordinates.
+                let request = world.node(id).and_then(|node| node.running().last());
                 self.all.push(Write {
-                    key: taken.map_or(0, |one| one.key),
+                    key: request.map_or(0, |request| request.key),
                     dot: *dot,
                     is_deletion: value.is_none(),
                     context: context.clone(),
@@ -137,16 +155,17 @@ impl Writes {
         }
     }
 
+    /// Bounds the memory of a long run: see [`WRITES_MAX`].
     fn prune(&mut self, world: &World<Quorums>) {
         if self.all.len() < WRITES_MAX {
             return;
         }
-        let old = self.all.len() - LATEST;
-        let is_held = |write: &Write| parts(world).any(|part| part.register.holds(write.dot));
-        let mut index = 0;
+        let old_count = self.all.len() - RECENT_WRITES;
+        let mut visited = 0;
         self.all.retain(|write| {
-            index += 1;
-            index > old || is_held(write)
+            visited += 1;
+            let is_recent = visited > old_count;
+            is_recent || is_on_some_disk(world, write)
         });
     }
 
@@ -167,11 +186,13 @@ impl Writes {
     }
 }
 
-/// A read in progress, and the writes acknowledged before it began.
+/// A read in progress.
 #[derive(Clone, Hash, Debug)]
 struct Reading {
     client: NodeId,
+    /// The client's number for this request.
     number: u64,
+    /// The writes that the result must include, because they were answered before the read began.
     due: Vec<Write>,
 }
 
@@ -186,11 +207,12 @@ pub struct Reads {
 /// tombstone.
 fn lacks(register: &Register, write: &Write) -> bool {
     let mut siblings = register.siblings.iter();
-    let returns_deleted_value = siblings.any(|one| one.value.is_some() && write.context.covers(one.dot));
+    let returns_deleted_value = siblings.any(|sibling| sibling.value.is_some() && write.context.covers(sibling.dot));
     !register.vector.covers(write.dot) && (!write.is_deletion || returns_deleted_value)
 }
 
-/// A read that lacks a write which had been answered before it began.
+/// Hits when a read lacks a write that had been answered before it began. Tasks call this directly, since their
+/// verdicts must never change; the lamp uses [`stale_read`].
 pub fn fresh_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     if reads.writes.observe(world, records) {
         reads.reading.clear();
@@ -199,20 +221,13 @@ pub fn fresh_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Q
         match &record.what {
             What::Invoked { node, op, request } => {
                 if let Some((key, Command::Get, _)) = request.asked() {
-                    reads.reading.push(Reading {
-                        client: *node,
-                        number: *op,
-                        due: reads
-                            .writes
-                            .unreplaced(|later| later.is_answered)
-                            .filter(|write| write.key == key)
-                            .cloned()
-                            .collect(),
-                    });
+                    let answered = reads.writes.unreplaced(BY_ANSWERED_WRITE);
+                    let due = answered.filter(|write| write.key == key).cloned().collect();
+                    reads.reading.push(Reading { client: *node, number: *op, due });
                 }
             }
             What::Replied { node, op, reply } => {
-                let is_same_request = |one: &Reading| (one.client, one.number) == (*node, *op);
+                let is_same_request = |read: &Reading| (read.client, read.number) == (*node, *op);
                 let index = reads.reading.iter().position(is_same_request);
                 let reading = index.map(|index| reads.reading.remove(index));
                 if let (Some(reading), Some(Reply::Found(register))) = (reading, reply) {
@@ -244,36 +259,35 @@ fn drop_reused_number<T>(open: &mut Vec<T>, request_id: fn(&T) -> (NodeId, u64))
     }
 }
 
-/// [`fresh_read`], where a client may use a number again.
+/// Runs [`fresh_read`], but never matches a reply with an abandoned request that had the same number.
 pub fn stale_read(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
-    drop_reused_number(&mut reads.reading, |one| (one.client, one.number));
+    drop_reused_number(&mut reads.reading, |read| (read.client, read.number));
     fresh_read(reads, world, records)
 }
 
-/// [`new_then_old`], where a client may use a number again.
+/// Runs [`new_then_old`], but never matches a reply with an abandoned request that had the same number.
 pub fn reversal(memory: &mut Reversals, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
-    drop_reused_number(&mut memory.reading, |(client, number, ..)| (*client, *number));
+    drop_reused_number(&mut memory.reading, |open| (open.client, open.number));
     new_then_old(memory, world, records)
 }
 
-/// [`stale_read`], however many disks are lost.
+/// Runs [`stale_read`] without the exception for lost disks.
 pub fn stale_regardless(reads: &mut Reads, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     reads.writes.excuses_nothing = true;
     stale_read(reads, world, records)
 }
 
-/// [`no_lost_write`], however many disks are lost.
+/// Runs [`no_lost_write`] without the exception for lost disks.
 pub fn lost_regardless(writes: &mut Writes, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     writes.excuses_nothing = true;
     no_lost_write(writes, world, records)
 }
 
-/// An acknowledged value that is on no disk, although no client that had seen it has written since.
+/// Hits when an answered value is on no disk, although no client that had seen it has written since.
 pub fn no_lost_write(writes: &mut Writes, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     writes.observe(world, records);
-    let is_held = |write: &&Write| parts(world).any(|part| part.register.holds(write.dot));
-    let mut values = writes.unreplaced(|_| true).filter(|write| !write.is_deletion);
-    let lost = values.find(|write| !is_held(write))?;
+    let mut values = writes.unreplaced(BY_ANY_WRITE).filter(|write| !write.is_deletion);
+    let lost = values.find(|write| !is_on_some_disk(world, write))?;
     let name = dot(lost.dot);
     Some(text!(
         "Write {name} was answered, nobody has replaced it, and no server has its value any more.",
@@ -281,7 +295,7 @@ pub fn no_lost_write(writes: &mut Writes, world: &World<Quorums>, records: &[Rec
     ))
 }
 
-/// Two values side by side, although the writer of one had seen the other.
+/// Hits when a server keeps two values as siblings, although the writer of one had seen the other.
 pub fn true_siblings(writes: &mut Writes, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     writes.record(world, records);
     if !noted(records, |_, note| matches!(note, Note::Merged | Note::Took { .. })) {
@@ -291,7 +305,8 @@ pub fn true_siblings(writes: &mut Writes, world: &World<Quorums>, records: &[Rec
         let siblings = &part.register.siblings;
         siblings.iter().find_map(|newer| {
             let write = writes.with_dot(newer.dot).next()?;
-            // After a loss of data, the value may be that of any write with its dot.
+            // A server that lost its data may have used `newer.dot` twice. It is then unknown which of those writes
+            // this value is from, so all of them must have seen the older value.
             let is_in_every_context = |older: Dot| {
                 world.last_data_loss().is_none() || writes.with_dot(newer.dot).all(|it| it.context.covers(older))
             };
@@ -314,13 +329,22 @@ pub struct Reversals {
     losses: Losses,
     /// For each key, the writes that completed reads have returned.
     known: [VersionVector; KEYS_MAX],
-    /// Requests in progress, as (client, request number, key, `known` when the request began).
-    reading: Vec<(NodeId, u64, usize, VersionVector)>,
+    reading: Vec<OpenRequest>,
 }
 
-/// A read that knows less than one that had ended before it began.
+/// A request in progress. Writes are tracked too, but only the replies to reads are checked.
+#[derive(Clone, Hash)]
+struct OpenRequest {
+    client: NodeId,
+    number: u64,
+    key: usize,
+    /// The writes that reads of this key had returned when the request began.
+    known_before: VersionVector,
+}
+
+/// Hits when a read lacks a write that another read had returned before it began. The lamp uses [`reversal`].
 pub fn new_then_old(memory: &mut Reversals, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
-    if memory.losses.are_too_many(world, records) {
+    if memory.losses.record_and_check(world, records) {
         memory.known = Default::default();
         memory.reading.clear();
     }
@@ -329,14 +353,15 @@ pub fn new_then_old(memory: &mut Reversals, world: &World<Quorums>, records: &[R
             What::Invoked { node, op, request } => {
                 let (key, ..) = request.asked()?;
                 let key = usize::from(key);
-                memory.reading.push((*node, *op, key, memory.known[key].clone()));
+                let known_before = memory.known[key].clone();
+                memory.reading.push(OpenRequest { client: *node, number: *op, key, known_before });
             }
             What::Replied { node, op, reply } => {
                 let mut reading = memory.reading.iter();
-                let index = reading.position(|(by, number, ..)| (by, number) == (node, op))?;
-                let (.., key, before) = memory.reading.remove(index);
+                let index = reading.position(|open| (open.client, open.number) == (*node, *op))?;
+                let OpenRequest { key, known_before, .. } = memory.reading.remove(index);
                 if let Some(Reply::Found(register)) = reply {
-                    if !register.vector.descends_from(&before) {
+                    if !register.vector.descends_from(&known_before) {
                         return Some(Text::new(
                             "a read returns the new value, and a later one the old",
                             "一次读取返回新值，之后的一次却返回旧值",

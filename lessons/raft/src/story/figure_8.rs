@@ -1,4 +1,4 @@
-//! Figure 8 of the paper: an entry that a majority stores is overwritten (section 5.4.2).
+//! Figure 8 of the Raft paper: an entry that a majority stores is overwritten (section 5.4.2).
 //!
 //! - Term 1: S2 leads, and commits x = 1 at index 1.
 //! - Term 2: S1 leads. C1's write x = 2, at index 2, reaches only S1 and S2.
@@ -8,9 +8,16 @@
 //!
 //! A returning server has missed a term, so it wins only its second election.
 //!
-//! A card's `act` is called repeatedly, and each helper returns `None` once its input has had its effect. So a
-//! chain of `or_else` is a sequence of inputs. `log_cells` and `Subject::Cells` pin log entries by server and
-//! index.
+//! The file plays this twice: as a story (`CARDS`), and as a playground, whose buttons drive a correct and a broken
+//! cluster. The broken one *commits by counting*: it commits any entry that a majority stores, whatever its term.
+//!
+//! `Card::new` takes the id of the card's text, and the condition at which the run stops to show it. `act` gives the
+//! inputs that lead there, and `pins` picks what the text points at from `seen`, a view of the run.
+//! `act` is called repeatedly, and each helper returns `None` once its input has had its effect, so a chain of
+//! `or_else` is a sequence of inputs.
+//!
+//! `put(n)` is the write x = n. `log_cells(seen, servers, indexes)` pins log entries, and a client's fact "wish" shows
+//! its request.
 
 use super::parts::{
     AtIndex, C1, C2, C3, GRANTED, InTerm, Nth, READ, S1, S2, S3, S4, S5, X, Y, all_servers, ask_put, asked, campaign,
@@ -50,31 +57,45 @@ pub const SCRIPT: Script = Script::new(
 
 const CLIENTS_NEEDED: u16 = 3;
 
+// The indexes of the log.
+/// The index of x = 1, on which all servers agree.
+const AGREED: Index = 1;
+/// The index at which x = 2 and y = 3 compete.
+const DISPUTED: Index = 2;
+/// The index of C2's read at the end. In this story, reads go through the log.
+const FINAL_READ: Index = 3;
+/// The cells with which the first card points out a log, while it is still empty.
+const FIRST_CELLS: &[Index] = &[1, 2, 3, 4];
+
 const CARDS: &[Card] = &[
     Card::new("eight-start", everybody_runs)
-        .pins(|seen| vec![log_cells(seen, &[S3], &[1, 2, 3, 4]), log_cells(seen, &[S1, S5], &[2])]),
-    Card::new("eight-leader", |world, _| leads(world, S1) && is_settled(world, AtIndex(1)))
+        .pins(|seen| vec![log_cells(seen, &[S3], FIRST_CELLS), log_cells(seen, &[S1, S5], &[DISPUTED])]),
+    // Term 1 commits x = 1, and then S1 wins term 2.
+    Card::new("eight-leader", |world, _| leads(world, S1) && is_settled(world, AtIndex(AGREED)))
         .act(|world| {
             campaign(world, S2, InTerm(1))
                 .or_else(|| request(world, C2, Nth(1), S2, put(1)))
-                .or_else(|| if is_settled(world, AtIndex(1)) { campaign(world, S1, InTerm(2)) } else { None })
+                .or_else(|| if is_settled(world, AtIndex(AGREED)) { campaign(world, S1, InTerm(2)) } else { None })
         })
         .pins(|seen| {
             vec![
                 is_served(seen.world, C2, Nth(1))
-                    .then(|| Subject::Cells([S2, S1, S3, S4, S5].map(|id| (id, 1)).into())),
+                    .then(|| Subject::Cells([S2, S1, S3, S4, S5].map(|id| (id, AGREED)).into())),
                 elected(seen, S1),
             ]
         }),
-    Card::new("eight-two", |world, _| has_acked(world, S2, AtIndex(2)))
+    // x = 2 reaches two servers.
+    Card::new("eight-two", |world, _| has_acked(world, S2, AtIndex(DISPUTED)))
         .act(|world| {
             ensure_split(world, &[&[S1, S2], &[S3, S4, S5]]).or_else(|| request(world, C1, Nth(1), S1, put(2)))
         })
-        .pins(|seen| vec![cut_link(seen, S2, S5), log_cells(seen, &[S1, S2], &[2]), seen.fact(S1, "commit")]),
-    Card::new("eight-rival", |world, _| have_entry(world, &[S5], AtIndex(2), InTerm(3)) && asked(world, C3) > 0)
+        .pins(|seen| vec![cut_link(seen, S2, S5), log_cells(seen, &[S1, S2], &[DISPUTED]), seen.fact(S1, "commit")]),
+    // S5 wins term 3, and stores y = 3.
+    Card::new("eight-rival", |world, _| have_entry(world, &[S5], AtIndex(DISPUTED), InTerm(3)) && asked(world, C3) > 0)
         .act(|world| crash(world, S1).or_else(|| campaign(world, S5, InTerm(3))).or_else(|| write_alone(world)))
-        .pins(|seen| vec![down(seen, S1), elected(seen, S5), log_cells(seen, &[S5], &[2])]),
-    Card::new("eight-back", |world, _| leads(world, S1) && ends_before_retry(world))
+        .pins(|seen| vec![down(seen, S1), elected(seen, S5), log_cells(seen, &[S5], &[DISPUTED])]),
+    // S1 returns. It cannot win term 3, which was S5's, but wins term 4.
+    Card::new("eight-back", |world, _| leads(world, S1) && can_end_before_retry(world))
         .act(|world| {
             crash(world, S5)
                 .or_else(|| ensure_running(world, S1))
@@ -82,10 +103,13 @@ const CARDS: &[Card] = &[
                 .or_else(|| ensure_split(world, &[&[S1, S2, S3], &[S4, S5]]))
                 .or_else(|| campaign(world, S1, InTerm(4)))
         })
-        .pins(|seen| vec![down(seen, S5), elected(seen, S1), log_cells(seen, &[S1, S2], &[2])]),
-    Card::new("eight-three", |world, _| has_acked(world, S3, AtIndex(2)))
-        .pins(|seen| vec![log_cells(seen, &[S3, S2, S1], &[2]), seen.fact(S1, "term"), log_cells(seen, &[S5], &[2])]),
-    Card::new("eight-wins", |world, _| leads(world, S5) && ends_before_retry(world))
+        .pins(|seen| vec![down(seen, S5), elected(seen, S1), log_cells(seen, &[S1, S2], &[DISPUTED])]),
+    // x = 2 reaches a third server, and so a majority.
+    Card::new("eight-three", |world, _| has_acked(world, S3, AtIndex(DISPUTED))).pins(|seen| {
+        vec![log_cells(seen, &[S3, S2, S1], &[DISPUTED]), seen.fact(S1, "term"), log_cells(seen, &[S5], &[DISPUTED])]
+    }),
+    // S5 returns. It cannot win term 4, which was S1's, but wins term 5.
+    Card::new("eight-wins", |world, _| leads(world, S5) && can_end_before_retry(world))
         .act(|world| {
             crash(world, S1)
                 .or_else(|| ensure_running(world, S5))
@@ -93,13 +117,20 @@ const CARDS: &[Card] = &[
                 .or_else(|| ensure_healed(world))
                 .or_else(|| campaign(world, S5, InTerm(5)))
         })
-        .pins(|seen| vec![down(seen, S1), log_cells(seen, &[S5, S2, S3], &[2]), vote(seen, S3, InTerm(5), GRANTED)]),
-    Card::new("eight-lost", |world, _| have_entry(world, &[S2, S3, S4], AtIndex(2), InTerm(3)))
-        .pins(|seen| vec![log_cells(seen, &[S4, S3, S2], &[2]), log_cells(seen, &[S1], &[2]), seen.fact(C1, "wish")]),
+        .pins(|seen| {
+            vec![down(seen, S1), log_cells(seen, &[S5, S2, S3], &[DISPUTED]), vote(seen, S3, InTerm(5), GRANTED)]
+        }),
+    // y = 3 overwrites x = 2.
+    Card::new("eight-lost", |world, _| have_entry(world, &[S2, S3, S4], AtIndex(DISPUTED), InTerm(3))).pins(|seen| {
+        vec![log_cells(seen, &[S4, S3, S2], &[DISPUTED]), log_cells(seen, &[S1], &[DISPUTED]), seen.fact(C1, "wish")]
+    }),
+    // C2 reads x. The replay shows that committing by counting would have confirmed the lost write.
     Card::new("eight-rule", |world, _| is_served(world, C2, Nth(2)))
         .act(|world| request(world, C2, Nth(2), S5, READ))
-        .pins(|seen| vec![log_cells(seen, &[S5], &[3]), log_cells(seen, &[S5], &[2]), seen.fact(C2, "wish")])
-        .offer_replay(given!["variant" = "commit-by-counting"], confirmed_and_read)
+        .pins(|seen| {
+            vec![log_cells(seen, &[S5], &[FINAL_READ]), log_cells(seen, &[S5], &[DISPUTED]), seen.fact(C2, "wish")]
+        })
+        .offer_replay(given!["variant" = "commit-by-counting"], describe_ending)
         .compare_outcomes_after(Micros::from_ms(10)),
 ];
 
@@ -115,7 +146,7 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
             .asked_when(|world, _| {
                 term_of(world, S5) == 5
                     && has_role(world, S5, Role::Candidate)
-                    && have_entry(world, &[S3], AtIndex(2), InTerm(2))
+                    && have_entry(world, &[S3], AtIndex(DISPUTED), InTerm(2))
             })
             .options(no_or_yes)
             .answer(|world, _| leads(world, S5).then_some(YES))
@@ -133,14 +164,14 @@ fn write_alone(world: &World<Raft>) -> Option<Input> {
     ensure_split(world, &[&[S1, S2], &[S3, S4], &[S5]]).or_else(|| request(world, C3, Nth(1), S5, write))
 }
 
-/// The index at which x = 2 and y = 3 compete.
-const DISPUTED: Index = 2;
 /// Enough time for the remaining cards.
 const REST_OF_STORY: Micros = Micros::from_ms(300);
 
-/// Whether the story can still end before C1 sends x = 2 again, which would add a second entry for it. This holds after
-/// a card's own election, but not after the later one that random timers would start.
-fn ends_before_retry(world: &World<Raft>) -> bool {
+/// Whether the story can still end before C1 times out and sends x = 2 again, which would add a second entry for it.
+///
+/// A story skips a card's inputs if the card's condition would come true without them. Random timers may elect the
+/// right server too, but only after a long wait. This check rules that out, so the scripted election takes place.
+fn can_end_before_retry(world: &World<Raft>) -> bool {
     let retry_timer = world.slot(C1).and_then(|slot| timer_arc(slot, &Timer::ClientRetry));
     let is_first_attempt = client(world, C1).and_then(|it| it.waiting).is_none_or(|it| it.attempts == 1);
     is_first_attempt
@@ -148,7 +179,8 @@ fn ends_before_retry(world: &World<Raft>) -> bool {
         && retry_timer.is_none_or(|timer| timer.fire_at > world.now() + REST_OF_STORY)
 }
 
-fn confirmed_and_read(world: &World<Raft>, lang: Lang) -> String {
+/// The result of a run, for comparison with its replay: whether C1's x = 2 was confirmed, and what C2 then read.
+fn describe_ending(world: &World<Raft>, lang: Lang) -> String {
     let read = client(world, C2).and_then(|it| it.seen).filter(|_| is_served(world, C2, Nth(2)));
     match (read, is_served(world, C1, Nth(1))) {
         (None, _) => say!(lang, "C2 has read no value", "C2 没有读到值"),
@@ -159,46 +191,60 @@ fn confirmed_and_read(world: &World<Raft>, lang: Lang) -> String {
     }
 }
 
-// The playground starts at panel (b) of the figure, and its buttons lead to (c), (d) and (e).
-/// The playground's opening. A message takes 5 ms, and each wait lets the preceding inputs take effect.
+// The playground's waits. Every message takes 5 ms (`fix_delays`), so a round trip takes 10 ms. Each wait is slightly
+// longer than its messages need, so that the last one has been handled before the next move.
+const AWAIT_STARTUP: Move<Raft> = WaitMs(1);
+const AWAIT_VOTES: Move<Raft> = WaitMs(11);
+const AWAIT_VOTES_AND_HEARTBEAT: Move<Raft> = WaitMs(21);
+const AWAIT_THREE_MESSAGES: Move<Raft> = WaitMs(16);
+const AWAIT_WRITE: Move<Raft> = WaitMs(21);
+/// Ends each button's moves. It is long enough for an election, the repair of a log, and a reply to a client.
+const AWAIT_CONSEQUENCES: Move<Raft> = WaitMs(37);
+
+/// The playground's opening plays terms 1 to 3, up to panel (b) of the figure. `time_out` starts an election.
 const START: &[Move<Raft>] = &[
-    WaitMs(1),
+    AWAIT_STARTUP,
     Do(fix_delays),
+    // Term 1: x = 1 is committed.
     Do(|_| time_out(S2)),
-    WaitMs(11),
+    AWAIT_VOTES,
     Do(|_| ask_put(C2, X, 1)),
-    WaitMs(21),
+    AWAIT_WRITE,
+    // Term 2: x = 2 goes from C1 to S1 and on to S2, which acknowledges it.
     Do(|_| time_out(S1)),
-    WaitMs(21),
+    AWAIT_VOTES_AND_HEARTBEAT,
     Do(|_| split(&[&[S1, S2], &[S3, S4, S5]])),
     Do(|_| ask_put(C1, X, 2)),
-    WaitMs(16),
+    AWAIT_THREE_MESSAGES,
+    // Term 3: y = 3 reaches only S5. The new split also prepares S1's majority for term 4.
     Do(|world| crash(world, S1)),
     Do(|_| time_out(S5)),
-    WaitMs(21),
+    AWAIT_VOTES_AND_HEARTBEAT,
     Do(|_| split(&[&[S1, S2, S3], &[S4], &[S5]])),
     Do(|_| ask_put(C3, Y, 3)),
-    WaitMs(21),
+    AWAIT_WRITE,
 ];
 
+/// Term 4, panel (c): S1 wins its second election, and copies x = 2 to S3.
 const S1_RETURNS: &[Move<Raft>] = &[
     Do(|world| crash(world, S5)),
     Do(|_| restart(S1)),
-    WaitMs(1),
+    AWAIT_STARTUP,
     Do(|_| time_out(S1)),
-    WaitMs(11),
+    AWAIT_VOTES,
     Do(|_| time_out(S1)),
-    WaitMs(37),
+    AWAIT_CONSEQUENCES,
 ];
+/// Term 5, panel (d): S5 wins its second election and overwrites x = 2, unless S1 has replicated a write of term 4.
 const S5_RETURNS: &[Move<Raft>] = &[
     Do(|world| crash(world, S1)),
     Do(|_| restart(S5)),
     Do(heal),
-    WaitMs(1),
+    AWAIT_STARTUP,
     Do(|_| time_out(S5)),
-    WaitMs(11),
+    AWAIT_VOTES,
     Do(|_| time_out(S5)),
-    WaitMs(37),
+    AWAIT_CONSEQUENCES,
 ];
 
 fn playground() -> Playground<Raft> {
@@ -210,13 +256,15 @@ fn playground() -> Playground<Raft> {
         "At index 2, S1 and S2 store x = 2; S5 has another write. Raft commits older terms' entries only with a current one.",
         "在索引 2 处，S1 和 S2 存有 x = 2，S5 存的是另一次写入。Raft 规定，旧任期的条目只能随当前任期的条目一并提交。",
     );
+    // Panel (e): committing an entry of S1's own term makes x = 2 safe.
     let write = Do(|world: &World<Raft>| ask_put(C2, Y, 4).filter(|_| world.player(LEADER_ROLE) == Some(S1)));
-    Playground::new(rule, Micros::from_ms(37), outcome, explain)
+    let settles_in = Micros::from_ms(37);
+    Playground::new(rule, settles_in, outcome, explain)
         .asks(Text::new("Is an entry safe once a majority stores it?", "条目存到多数派上就安全了吗？"))
         .start(scene, START)
         .suggest(Text::new("Crash S5, restart S1", "让 S5 崩溃，重启 S1"), S1_RETURNS)
         .suggest(Text::new("Crash S1, restart S5", "让 S1 崩溃，重启 S5"), S5_RETURNS)
-        .offer(Text::new("Write while S1 leads", "趁 S1 在任时写入"), &[write, WaitMs(37)])
+        .offer(Text::new("Write while S1 leads", "趁 S1 在任时写入"), &[write, AWAIT_CONSEQUENCES])
 }
 
 /// The answer to C1's first request, x = 2.
@@ -225,21 +273,26 @@ fn confirmation<'a>(played: &Played<'a, Raft>) -> Option<&'a Record<Raft>> {
     all.find(|it| matches!(it.what, What::Replied { node: C1, op: 1, reply: Some(_) }))
 }
 
+// The first argument of `Outcome::new`.
+const GOOD: bool = true;
+const BAD: bool = false;
+
 /// The correct and the broken run end with the same logs. They differ in whether C1 got a confirmation.
 fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let (world, write) = (played.world, Command::Put { key: X, value: 2 });
-    let deleted = first_note(played, |id, note| matches!((id, note), (S1 | S2, Note::Truncated { from: 2 })));
+    let deleted = first_note(played, |id, note| matches!((id, note), (S1 | S2, Note::Truncated { from: DISPUTED })));
     // C1's retry can bring the write back as a new entry.
     let has_it_again = |id| log(world, id).entries().iter().skip(DISPUTED as usize).any(|it| it.command == write);
     let is_overwritten = deleted.is_some() && !world.protocol().server_ids().any(has_it_again);
-    let committed = first_note(played, |id, note| id == S1 && matches!(note, Note::Committed { index: 2 }));
-    match (confirmation(played).is_some(), is_overwritten) {
-        (true, true) => Outcome::new(false, say!(lang, "x = 2 is confirmed, then overwritten", "x = 2 确认之后被覆盖")),
+    let committed = first_note(played, |id, note| id == S1 && matches!(note, Note::Committed { index: DISPUTED }));
+    let is_confirmed = confirmation(played).is_some();
+    match (is_confirmed, is_overwritten) {
+        (true, true) => Outcome::new(BAD, say!(lang, "x = 2 is confirmed, then overwritten", "x = 2 确认之后被覆盖")),
         (false, true) if committed.is_some() => {
-            Outcome::new(false, say!(lang, "x = 2 is committed, then overwritten", "x = 2 提交之后被覆盖"))
+            Outcome::new(BAD, say!(lang, "x = 2 is committed, then overwritten", "x = 2 提交之后被覆盖"))
         }
         (false, true) => {
-            Outcome::new(true, say!(lang, "x = 2 is overwritten, never confirmed", "x = 2 被覆盖，但从未确认"))
+            Outcome::new(GOOD, say!(lang, "x = 2 is overwritten, never confirmed", "x = 2 被覆盖，但从未确认"))
         }
         (true, false) => Outcome::neutral(say!(lang, "x = 2 is confirmed", "x = 2 已确认")),
         (false, false) => Outcome::neutral(say!(lang, "x = 2 is not confirmed", "x = 2 尚未确认")),
@@ -251,20 +304,22 @@ const COPIED: usize = 0;
 const DECIDED: usize = 1;
 const CONSEQUENCE: usize = 2;
 
+/// Explains a playground's run in up to three sentences: how x = 2 was copied, what decided its fate (a commit by S1
+/// or the election of S5), and the consequence.
 fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let confirmed = confirmation(played);
     let commits_by_counting = played.world.protocol().variants.has(Variant::CommitByCounting);
-    let first = first_note(played, |_, note| matches!(note, Note::BecameLeader { .. }));
-    let is_s1_elected = matches!(first, Some((_, S1)));
+    let first_election = first_note(played, |_, note| matches!(note, Note::BecameLeader { .. }));
+    let is_s1_elected_first = matches!(first_election, Some((_, S1)));
     let mut sentences: [Option<Sentence>; 3] = [None, None, None];
     for (record, id, note) in played.notes() {
-        let words = match (id, note) {
-            (S3, Note::Appended { first: 2, .. }) if !commits_by_counting && is_s1_elected => say!(
+        let text = match (id, note) {
+            (S3, Note::Appended { first: DISPUTED, .. }) if !commits_by_counting && is_s1_elected_first => say!(
                 lang,
                 "S1 copies x = 2 to a majority, but cannot commit an older term's entry by counting.",
                 "S1 把 x = 2 复制到多数派，但它属于旧任期，不能只凭副本数提交。"
             ),
-            (S1, Note::Committed { index: 2 }) => say!(
+            (S1, Note::Committed { index: DISPUTED }) => say!(
                 lang,
                 "S1 copies x = 2 to a majority and commits it, although its term is old.",
                 "S1 把 x = 2 复制到多数派，不顾它属于旧任期，直接提交。"
@@ -284,14 +339,14 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
                 "S{id} refuses to vote for S5, whose log now ends in an older term.",
                 "S{id} 拒绝投票给 S5：如今 S5 最后一个条目的任期更旧。"
             ),
-            (S2, Note::Truncated { from: 2 }) if confirmed.is_some_and(|it| it.id < record.id) => {
+            (S2, Note::Truncated { from: DISPUTED }) if confirmed.is_some_and(|it| it.id < record.id) => {
                 say!(
                     lang,
                     "S5's entry overwrites x = 2, although C1 was told that it was written.",
                     "S5 的条目覆盖了 x = 2，而 C1 早已收到这次写入的确认。"
                 )
             }
-            (S2, Note::Truncated { from: 2 }) => say!(
+            (S2, Note::Truncated { from: DISPUTED }) => say!(
                 lang,
                 "S5's entry overwrites x = 2. C1 has had no confirmation, so no promise is broken.",
                 "S5 的条目覆盖了 x = 2。C1 并未收到确认，所以没有违背承诺。"
@@ -300,11 +355,11 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
         };
         // The first sentence of each kind is kept.
         let position = match note {
-            Note::Appended { .. } | Note::Committed { index: 2 } => COPIED,
+            Note::Appended { .. } | Note::Committed { index: DISPUTED } => COPIED,
             Note::Committed { .. } | Note::BecameLeader { .. } => DECIDED,
             _ => CONSEQUENCE,
         };
-        sentences[position].get_or_insert(Sentence::new(record, id, words));
+        sentences[position].get_or_insert(Sentence::new(record, id, text));
     }
     sentences.into_iter().flatten().collect()
 }

@@ -1,11 +1,19 @@
-//! With pre-vote, a server that was cut off returns without deposing the leader (thesis section 9.6).
+//! With pre-vote, a server that was cut off returns without deposing the leader (Ongaro's thesis, section 9.6).
+//!
+//! A *pre-vote* is a trial election: a server asks whether it could win, and raises its term only if a majority agrees.
 //!
 //! S1 leads term 1. S5 is cut off, and misses the write x = 1. It keeps asking for pre-votes, but gets none, so its
 //! term does not rise. On its return the others refuse it, and x = 2 is confirmed at once. Finally S1 crashes, to
 //! show that a needed election still succeeds.
 //!
-//! A card's `act` is called repeatedly, and each helper returns `None` once its input has had its effect. So a
-//! chain of `or_else` is a sequence of inputs.
+//! The file has a story (`CARDS`), and a playground, whose buttons drive one cluster with pre-vote and one without.
+//!
+//! `Card::new` takes the id of the card's text, and the condition at which the run stops to show it. `act` gives the
+//! inputs that lead there, and `pins` picks what the text points at from `seen`, a view of the run.
+//! `act` is called repeatedly, and each helper returns `None` once its input has had its effect, so a chain of
+//! `or_else` is a sequence of inputs.
+//!
+//! `put(n)` is the write x = n. `numbered_on(one, all)` pins the messages `all`, and draws the pin's number on `one`.
 
 use super::parts::{
     C1, InTerm, Nth, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, campaign, cut_link, down, elected,
@@ -39,15 +47,18 @@ pub const SCRIPT: Script = Script::new(
 .playground(playground);
 
 const CLIENTS_NEEDED: u16 = 1;
+/// A time by which the isolated S5 has timed out at least once. Any later request for pre-votes is a repeated one.
+const AFTER_S5_FIRST_TIMEOUT: Micros = Micros::from_ms(650);
 
 const CARDS: &[Card] = &[
     Card::new("pre-start", everybody_runs)
         .pins(|seen| vec![seen.node(S5), seen.facts(&[S1, S2, S3, S4, S5], "pre-vote")]),
+    // S1 wins its pre-vote, and only then becomes a candidate.
     Card::new("pre-asks", is_s1_sole_candidate).act(|world| campaign(world, S1, InTerm(1))).pins(|seen| {
         vec![
             seen.message(|it| it.to == S4 && matches!(it.payload, Message::PreVote(_))),
             numbered_on(
-                pre_vote(seen, S1),
+                pre_vote_reply_to(seen, S1),
                 seen.messages(|it| it.arrived && matches!(it.payload, Message::PreVoteReply(_))),
             ),
             seen.fact(S1, "term"),
@@ -56,32 +67,31 @@ const CARDS: &[Card] = &[
     Card::new("pre-cut", |world, _| is_served(world, C1, Nth(1)))
         .act(cut_off_s5_and_write)
         .pins(|seen| vec![elected(seen, S1), cut_link(seen, S5, S1), answer(seen)]),
-    // This card waits for timers, through many rounds of heartbeats.
-    Card::new("pre-alone", |world, records| world.now() >= LONG_ALONE && s5_asks_for_pre_votes(records))
+    // S5 asks again and again in vain. The many heartbeats between its timeouts are played fast.
+    Card::new("pre-alone", |world, records| world.now() >= AFTER_S5_FIRST_TIMEOUT && s5_asks_for_pre_votes(records))
         .fast_forward()
         .pins(|seen| vec![cut_link(seen, S5, S1), seen.facts(&[S5, S1], "term")]),
-    Card::new("pre-refused", have_all_others_replied)
-        .act(|world| {
-            ensure_healed(world).or_else(|| time_out_if_armed(world, S5).filter(|_| !is_pre_vote_in_flight(world)))
-        })
-        .pins(|seen| {
-            vec![
-                seen.node(S5),
-                numbered_on(pre_vote(seen, S5), seen.all_carrying(|it| matches!(it, Message::PreVoteReply(_)))),
-                seen.fact(S1, "term"),
-            ]
-        }),
+    // S5 returns and asks once more. The card stops while the refusals are in flight.
+    Card::new("pre-refused", have_all_others_replied).act(heal_and_let_s5_ask).pins(|seen| {
+        vec![
+            seen.node(S5),
+            numbered_on(pre_vote_reply_to(seen, S5), seen.all_carrying(|it| matches!(it, Message::PreVoteReply(_)))),
+            seen.fact(S1, "term"),
+        ]
+    }),
+    // The next write is confirmed at once. The replay shows what happens to it without pre-vote.
     Card::new("pre-served", |world, _| is_served(world, C1, Nth(2)))
         .act(|world| request(world, C1, Nth(2), S1, put(2)))
         .pins(|seen| vec![answer(seen), seen.fact(S5, "log")])
         .offer_replay(given!["pre_vote" = "off"], describe_ending)
         .compare_outcomes_after(Micros::from_ms(20)),
+    // Once the leader is really gone, a pre-vote succeeds.
     Card::new("pre-crash", |world, _| world.player(LEADER_ROLE).is_some_and(|id| id != S1))
         .act(|world| crash(world, S1))
         .pins(|seen| {
             vec![
                 down(seen, S1),
-                seen.world.player(LEADER_ROLE).and_then(|id| pre_vote(seen, id)),
+                seen.world.player(LEADER_ROLE).and_then(|id| pre_vote_reply_to(seen, id)),
                 seen.world.player(LEADER_ROLE).and_then(|id| seen.fact(id, "votes")),
             ]
         }),
@@ -91,16 +101,21 @@ const CARDS: &[Card] = &[
 const TERM_STAYS: usize = 0;
 const TERM_RISES: usize = 1;
 
+/// The reader predicts what happens to S5's term while it is cut off, and whether its return deposes S1.
 fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     vec![
         Question::<Raft>::new("lonely-term")
-            .asked_when(|world, _| server(world, S2).is_some_and(|it| it.commit_index > 0) && has_cuts(world))
+            .asked_when(|world, _| {
+                let has_follower_seen_commit = server(world, S2).is_some_and(|it| it.commit_index > 0);
+                has_follower_seen_commit && has_cuts(world)
+            })
             .options(|_| {
                 vec![
                     Text::new("it stays the same", "保持不变"),
                     Text::new("it rises with each timeout", "每超时一次就加一"),
                 ]
             })
+            // A server raises its term when it becomes a candidate.
             .answer(|world, _| has_role(world, S5, Role::Candidate).then_some(TERM_RISES))
             .within(Micros::from_ms(1_000))
             .otherwise(TERM_STAYS),
@@ -115,19 +130,22 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
     ]
 }
 
-/// By then S5 has timed out at least once, so its next timeout is a repetition.
-const LONG_ALONE: Micros = Micros::from_ms(650);
-
 fn is_s1_sole_candidate(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
-    let waits = |id| term_of(world, id) == 0 && has_role(world, id, Role::Follower);
-    has_role(world, S1, Role::Candidate) && [S2, S3, S4, S5].into_iter().all(waits)
+    let is_initial_follower = |id| term_of(world, id) == 0 && has_role(world, id, Role::Follower);
+    has_role(world, S1, Role::Candidate) && [S2, S3, S4, S5].into_iter().all(is_initial_follower)
 }
 
+/// Waits until S5 knows its leader, cuts S5 off, and lets C1 write x = 1.
 fn cut_off_s5_and_write(world: &World<Raft>) -> Option<Input> {
     if !follows(world, S5, S1) {
         return None;
     }
     ensure_split(world, &[&[S1, S2, S3, S4], &[S5]]).or_else(|| request(world, C1, Nth(1), S1, put(1)))
+}
+
+/// Heals the network, and then fires S5's election timer, unless a pre-vote is already under way.
+fn heal_and_let_s5_ask(world: &World<Raft>) -> Option<Input> {
+    ensure_healed(world).or_else(|| time_out_if_armed(world, S5).filter(|_| !is_pre_vote_in_flight(world)))
 }
 
 fn s5_asks_for_pre_votes(records: &[Record<Raft>]) -> bool {
@@ -139,15 +157,15 @@ fn is_pre_vote_in_flight(world: &World<Raft>) -> bool {
     flights.any(|it| matches!(*it.payload, Message::PreVote(_) | Message::PreVoteReply(_)))
 }
 
-/// Whether the replies of all four others are on their way.
+/// Whether the four other servers' replies to S5's pre-vote are all in flight.
 fn have_all_others_replied(world: &World<Raft>, _: &[Record<Raft>]) -> bool {
     let flights = world.in_flight().values();
     let replies = flights.filter(|it| matches!(*it.payload, Message::PreVoteReply(_)));
     replies.count() >= 4
 }
 
-/// One reply to a pre-vote. S3's is preferred, because its path on the stage has most room for a pin.
-fn pre_vote(seen: &Seen<'_, Raft>, to: NodeId) -> Option<Subject> {
+/// A pin on one pre-vote reply to the server `to`. S3's is preferred, because its path has most room for a pin.
+fn pre_vote_reply_to(seen: &Seen<'_, Raft>, to: NodeId) -> Option<Subject> {
     let from = |id| seen.message(|it| (it.from, it.to) == (id, to) && matches!(it.payload, Message::PreVoteReply(_)));
     [S3, S2, S4, S5].into_iter().find_map(from)
 }
@@ -163,20 +181,31 @@ fn describe_ending(world: &World<Raft>, lang: Lang) -> String {
     }
 }
 
-/// The playground's opening. A message takes 5 ms, and each wait lets the preceding inputs take effect.
-const START: &[Move<Raft>] = &[WaitMs(1), Do(fix_delays), Do(|_| time_out(S1)), WaitMs(32)];
-// S5 misses a write, so it cannot win when it returns.
+// The playground's waits. Every message takes 5 ms (`fix_delays`), so a round trip takes 10 ms. Each wait is slightly
+// longer than its messages need, so that the last one has been handled before the next move.
+const AWAIT_STARTUP: Move<Raft> = WaitMs(1);
+/// Three round trips: pre-votes, votes and the first heartbeat.
+const AWAIT_LEADER: Move<Raft> = WaitMs(32);
+const AWAIT_ROUND_TRIP: Move<Raft> = WaitMs(11);
+const AWAIT_WRITE: Move<Raft> = WaitMs(30);
+/// Just over the longest election timeout.
+const AWAIT_TIMEOUT: Move<Raft> = WaitMs(301);
+
+/// The playground's opening elects S1. `time_out` fires a server's election timer.
+const START: &[Move<Raft>] = &[AWAIT_STARTUP, Do(fix_delays), Do(|_| time_out(S1)), AWAIT_LEADER];
+/// Cuts S5 off, if it is connected. It misses a write, so it cannot win when it returns.
 const LEAVE: &[Move<Raft>] = &[
     Do(|world| split(&[&[S5], &[S1, S2, S3, S4]]).filter(|_| !is_cut(world, S1, S5))),
     Do(|_| ask_put(C1, X, 1)),
-    WaitMs(301),
+    AWAIT_TIMEOUT,
 ];
+/// Reconnects S5, if it is cut off. It times out before a heartbeat reaches it, and then C1 writes again.
 const RETURN: &[Move<Raft>] = &[
     Do(|world| heal(world).filter(|_| is_cut(world, S1, S5))),
     Do(|_| time_out(S5)),
-    WaitMs(11),
+    AWAIT_ROUND_TRIP,
     Do(|_| ask_put(C1, X, 2)),
-    WaitMs(30),
+    AWAIT_WRITE,
 ];
 
 fn playground() -> Playground<Raft> {
@@ -188,24 +217,33 @@ fn playground() -> Playground<Raft> {
         "S1 leads term 1. With pre-vote, a server asks whether it could win before it starts a new term.",
         "S1 是任期 1 的领导者。有了预投票，服务器会先询问自己能否胜选，再开启新任期。",
     );
-    Playground::new(pre_vote, Micros::from_ms(30), outcome, explain)
+    let settles_in = Micros::from_ms(30);
+    Playground::new(pre_vote, settles_in, outcome, explain)
         .asks(Text::new("Can a returning server unseat a healthy leader?", "归来的服务器会让正常的领导者退位吗？"))
         .start(scene, START)
         .suggest(Text::new("Cut off S5, then write", "隔离 S5，然后写入"), LEAVE)
         .suggest(Text::new("Reconnect S5, then write", "恢复 S5 的连接，然后写入"), RETURN)
 }
 
+// The first argument of `Outcome::new`.
+const GOOD: bool = true;
+const BAD: bool = false;
+
+/// A playground's run is good if S1 has stayed leader and the last write is answered, and bad if that write waits.
 fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let deposed = first_note(played, |id, note| id == S1 && matches!(note, Note::SteppedDown { .. }));
-    let is_steady = deposed.is_none() && leads(played.world, S1);
+    let has_stayed_leader = deposed.is_none() && leads(played.world, S1);
     let who = match deposed {
         Some(_) => lang.pick("S1 steps down", "S1 退位"),
-        None if is_steady => lang.pick("S1 still leads", "S1 仍是领导者"),
+        None if has_stayed_leader => lang.pick("S1 still leads", "S1 仍是领导者"),
         None => lang.pick("S1 no longer leads", "S1 不再是领导者"),
     };
-    match requests(played).last().map(|it| it.answer.is_some()) {
-        Some(false) => Outcome::new(false, say!(lang, "{who}; C1 is unanswered", "{who}，C1 未获答复")),
-        Some(true) if is_steady => Outcome::new(true, say!(lang, "{who}; C1 is answered", "{who}，C1 得到答复")),
+    let is_last_write_answered = requests(played).last().map(|it| it.answer.is_some());
+    match is_last_write_answered {
+        Some(false) => Outcome::new(BAD, say!(lang, "{who}; C1 is unanswered", "{who}，C1 未获答复")),
+        Some(true) if has_stayed_leader => {
+            Outcome::new(GOOD, say!(lang, "{who}; C1 is answered", "{who}，C1 得到答复"))
+        }
         _ => Outcome::neutral(who.to_owned()),
     }
 }
@@ -215,10 +253,14 @@ const WHILE_CUT_OFF: usize = 0;
 const ON_RETURN: usize = 1;
 const NEXT_WRITE: usize = 2;
 
+/// The sequence number of C1's write after S5's return.
+const SECOND_WRITE: u64 = 2;
+
+/// Explains a playground's run in up to three sentences. Each has one version with pre-vote, and one without.
 fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
     let mut sentences: [Option<Sentence>; 3] = [None, None, None];
     for &record in &played.records {
-        let (position, words) = match &record.what {
+        let (position, text) = match &record.what {
             What::Noted { node, note } => match (*node, note) {
                 (S5, Note::AskedForPreVotes { .. }) => (
                     WHILE_CUT_OFF,
@@ -255,7 +297,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
                         "S5 归来后再次询问。其他服务器仍有领导者，所以都不同意。"
                     ),
                 ),
-                Message::ClientReply { sequence: 2, .. } if played.world.protocol().pre_vote => (
+                Message::ClientReply { sequence: SECOND_WRITE, .. } if played.world.protocol().pre_vote => (
                     NEXT_WRITE,
                     say!(
                         lang,
@@ -275,7 +317,7 @@ fn explain(played: &Played<Raft>, lang: Lang) -> Vec<Sentence> {
             },
             _ => continue,
         };
-        sentences[position].get_or_insert(Sentence::new(record, record.node().unwrap_or(S1), words));
+        sentences[position].get_or_insert(Sentence::new(record, record.node().unwrap_or(S1), text));
     }
     sentences.into_iter().flatten().collect()
 }

@@ -1,8 +1,14 @@
-//! The history strip: a slider over the run so far, with the lanes of its actors, its marks, and its branches.
+//! The history strip: a slider over the run so far, with its lanes, marks and branches.
 //!
 //! A *lane* shows one node's states over time, and a *mark* is the symbol of a notable event. A *branch* is an
-//! alternative history, and has its own row. The *window* is the visible [`Stretch`] of time. It is *fitted* if it
-//! covers just the time since `TimelineProps::since`.
+//! alternative history, and has its own row. The *window* is the visible [`Stretch`] of time.
+//!
+//! The window depends on the zoom level. At `UNZOOMED` it is the *fitted* window, which reaches from a time that the
+//! page chooses (`TimelineProps::since`) to the present, or the whole run if the page chooses none. Higher levels
+//! magnify a part of that, and `WHOLE_RUN` zooms out of a fitted window.
+//!
+//! The style sheet computes the positions, from times in CSS variables: `--from` and `--span` for the window, `--at`
+//! and `--end` for an element. Yew's `~style` sets them through the DOM property instead of the attribute.
 
 pub(in crate::ui) mod branches;
 mod lanes;
@@ -31,9 +37,11 @@ use yew::prelude::*;
 /// The window is divided into this many buckets. Each shows at most one mark of each kind.
 const MARK_BUCKETS: u64 = 240;
 const MARK_KINDS: usize = 5;
-/// The zoom levels that show the whole run, and the fitted window if there is one. Higher levels zoom in.
-const WHOLE_RUN: i32 = -1;
-const UNZOOMED: i32 = 0;
+
+type ZoomLevel = i32;
+// The two lowest zoom levels.
+const WHOLE_RUN: ZoomLevel = -1;
+const UNZOOMED: ZoomLevel = 0;
 
 /// The timeline's properties.
 #[derive(Properties)]
@@ -50,11 +58,11 @@ pub struct TimelineProps {
     pub chart: Option<Callback<Stretch, Html>>,
     /// Changes whenever the lanes or the chart do.
     pub revision: u32,
-    /// The nodes that have lanes first.
+    /// The nodes that take priority when the lanes are chosen.
     pub actors: Rc<Vec<NodeId>>,
-    /// The start of the window, which reaches up to the present, and its minimum span. `None` keeps the last window.
+    /// The (start, minimum length) of the fitted window. `None` keeps the previous fitted window, if there is one.
     pub since: Option<(Micros, Micros)>,
-    /// The acts and consequences above the lanes.
+    /// The labels above the lanes, which point out the reader's actions and their consequences.
     pub flags: Rc<Vec<Flag>>,
     /// Whether to show the zoom buttons and the legend.
     pub zooms: bool,
@@ -62,6 +70,8 @@ pub struct TimelineProps {
     pub on: Callback<Command>,
 }
 
+// Yew renders again only if the properties differ. The lists are compared by pointer, which is cheap, and `revision`
+// stands in for the lanes and the chart.
 impl PartialEq for TimelineProps {
     fn eq(&self, other: &Self) -> bool {
         self.status == other.status
@@ -78,34 +88,30 @@ impl PartialEq for TimelineProps {
 pub fn Timeline(props: &TimelineProps) -> Html {
     let strings = use_prefs().strings();
     let zoom = use_state(|| UNZOOMED);
-    // The start of the window at the last render.
-    let from = use_mut_ref(|| Micros::ZERO);
-    let latest = props.branches.iter().map(|branch| branch.known_until);
-    let until = horizon(latest.max().unwrap_or_default().max(props.status.now));
+    let previous_start = use_mut_ref(|| Micros::ZERO);
+    let branch_ends = props.branches.iter().map(|branch| branch.known_until);
+    let run_end = branch_ends.max().unwrap_or_default().max(props.status.now);
+    let whole_run = Stretch { from: Micros::ZERO, span: horizon(run_end) };
     let level = if props.zooms { *zoom } else { UNZOOMED };
     let fitted = use_fitted_window(props);
-    let unzoomed = fitted.filter(|_| level > WHOLE_RUN).unwrap_or(Stretch { from: Micros::ZERO, span: until });
-    let mut window = unzoomed;
+    let mut window = fitted.filter(|_| level > WHOLE_RUN).unwrap_or(whole_run);
     if level > UNZOOMED {
-        // `Stretch::of` counts from zero, so work relative to the unzoomed window.
-        let last_start = *from.borrow() - unzoomed.from;
-        let now = props.status.now - unzoomed.from;
-        window = Stretch::of(unzoomed.span, level.unsigned_abs(), last_start, now);
-        window.from += unzoomed.from;
+        window = zoom_into(window, level.unsigned_abs(), *previous_start.borrow(), props.status.now);
     }
-    *from.borrow_mut() = window.from;
+    *previous_start.borrow_mut() = window.from;
+    let level_min = if fitted.is_some() { WHOLE_RUN } else { UNZOOMED };
     let rows = props.branches.iter();
     let rows = rows.map(|branch| branch_row(props, branch, window));
-    let zooms = EXTRAS_SLOT.get().filter(|_| props.zooms);
+    let extras = EXTRAS_SLOT.get().filter(|_| props.zooms);
     html! {
         <>
             if let Some(chart) = &props.chart { <div class="chart" data-role="chart">{ chart.emit(window) }</div> }
             <section class="timeline" aria-label={strings.timeline}>
                 <ul class="timeline__rows" ~style={format!("--from:{};--span:{}", window.from.0, window.span.0)}>{ for rows }</ul>
-                { zooms.map(|extras| (extras.zoom)(strings, (window, fitted.is_some()), &zoom, &from)) }
+                { extras.map(|extras| (extras.zoom)(strings, window, level_min, &zoom, &previous_start)) }
                 <div class="timeline__ends">
                     <span>{ window.from.to_string() }</span>
-                    { zooms.map(|extras| (extras.legend)(strings, &props.marks)) }
+                    { extras.map(|extras| (extras.legend)(strings, &props.marks)) }
                     <span>{ (window.from + window.span).to_string() }</span>
                 </div>
             </section>
@@ -113,14 +119,23 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     }
 }
 
-/// The parts of the timeline that come with the chunk `actions`.
+/// The part of `outer` that a zoom level shows. It stays at `previous_start` for as long as it contains `now`.
+fn zoom_into(outer: Stretch, level: u32, previous_start: Micros, now: Micros) -> Stretch {
+    // `Stretch::of` counts from zero, so its times are relative to the start of `outer`.
+    let mut window = Stretch::of(outer.span, level, previous_start - outer.from, now - outer.from);
+    window.from += outer.from;
+    window
+}
+
+/// The parts of the timeline that are downloaded later, with the chunk `actions`. Calling them only through these
+/// pointers keeps their code out of the first download.
 pub struct Extras {
-    zoom: fn(&Strings, Window, &UseStateHandle<i32>, &Start) -> Html,
+    zoom: fn(&Strings, Stretch, ZoomLevel, &UseStateHandle<ZoomLevel>, &PreviousStart) -> Html,
     legend: fn(&Strings, &[TimelineMark]) -> Html,
     branch_name: fn(&BranchInfo, &TimelineProps) -> Html,
 }
 
-/// Filled by the chunk `actions`.
+/// Holds [`EXTRAS`] once the chunk `actions` has loaded. Until then, the timeline is drawn without those parts.
 pub(in crate::ui) static EXTRAS_SLOT: Slot<Extras> = Slot::new();
 
 pub(crate) static EXTRAS: Extras = Extras {
@@ -132,32 +147,38 @@ pub(crate) static EXTRAS: Extras = Extras {
     },
 };
 
-/// The visible time range, and whether zoom level 0 is a fitted window instead of the whole run.
-type Window = (Stretch, bool);
-/// The time at which the window begins.
-type Start = Rc<RefCell<Micros>>;
+/// Where the window began at the previous render.
+type PreviousStart = Rc<RefCell<Micros>>;
+/// A start so late that the window cannot contain the present, which makes [`zoom_into`] place the window anew.
+const NO_PREVIOUS_START: Micros = Micros::MAX;
 
-fn zoom_buttons(strings: &Strings, (window, is_fitted): Window, zoom: &UseStateHandle<i32>, from: &Start) -> Html {
-    let button = |name: &'static str, sign: Sign, to: Option<i32>| {
-        let (zoom, from) = (zoom.setter(), from.clone());
+fn zoom_buttons(
+    strings: &Strings,
+    window: Stretch,
+    level_min: ZoomLevel,
+    zoom: &UseStateHandle<ZoomLevel>,
+    previous_start: &PreviousStart,
+) -> Html {
+    // A button without a target level is disabled.
+    let button = |name: &'static str, sign: Sign, target: Option<ZoomLevel>| {
+        let (zoom, previous_start) = (zoom.setter(), previous_start.clone());
         let press = move |_: MouseEvent| {
-            if let Some(to) = to {
-                // A window that starts in the far future misses the present, so it is placed anew around it.
-                *from.borrow_mut() = Micros::MAX;
-                zoom.set(to);
+            if let Some(level) = target {
+                *previous_start.borrow_mut() = NO_PREVIOUS_START;
+                zoom.set(level);
             }
         };
         html! {
             <button type="button" class="btn btn--quiet btn--icon" aria-label={name} title={name}
-                aria-disabled={to.is_none().then_some("true")} onclick={press}>{ icon(sign) }</button>
+                aria-disabled={target.is_none().then_some("true")} onclick={press}>{ icon(sign) }</button>
         }
     };
-    let level_min = if is_fitted { WHOLE_RUN } else { UNZOOMED };
     let closer = window.can_be_closer().then_some(**zoom + 1);
+    let farther = (**zoom > level_min).then_some(**zoom - 1);
     html! {
         <div class="timeline__zoom">
             { button(strings.actions().zoom_in, Sign::Plus, closer) }
-            { button(strings.actions().zoom_out, Sign::Minus, (**zoom > level_min).then_some(**zoom - 1)) }
+            { button(strings.actions().zoom_out, Sign::Minus, farther) }
         </div>
     }
 }
@@ -185,10 +206,10 @@ fn horizon(until: Micros) -> Micros {
     Micros(end)
 }
 
-/// One branch: its name, and its span of time. The only branch needs no name.
+/// A branch's row: a bar over the time that it has simulated, and its name if there are several branches.
 fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Html {
-    let from = branch.parent.map_or(Micros::ZERO, |(_, _, at)| at);
-    let span = format!("{};--end:{}", style(from), branch.known_until.0);
+    let forked_at = branch.parent.map_or(Micros::ZERO, |(_id, _step, time)| time);
+    let bar_style = format!("{};--end:{}", style_at(forked_at), branch.known_until.0);
     let extras = EXTRAS_SLOT.get().filter(|_| props.branches.len() > 1);
     let name = extras.map(|extras| (extras.branch_name)(branch, props));
     let switch = {
@@ -202,11 +223,11 @@ fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Ht
                 <div class="timeline__current">
                     <LanesView query={&props.lanes} revision={props.revision} actors={props.actors.clone()} {window}
                         flags={props.flags.clone()} now={props.status.now} />
-                    <Track status={props.status.clone()} {window} marks={props.marks.clone()} {span}
+                    <Track status={props.status.clone()} {window} marks={props.marks.clone()} {bar_style}
                         on={&props.on} />
                 </div>
             } else {
-                <div class="timeline__track" onclick={switch}><div class="timeline__known" ~style={span} /></div>
+                <div class="timeline__track" onclick={switch}><div class="timeline__known" ~style={bar_style} /></div>
             }
         </li>
     }
@@ -218,13 +239,13 @@ struct TrackProps {
     window: Stretch,
     marks: Rc<Vec<TimelineMark>>,
     /// The inline style of the bar that covers the simulated time.
-    span: String,
+    bar_style: String,
     on: Callback<Command>,
 }
 
 impl PartialEq for TrackProps {
     fn eq(&self, other: &Self) -> bool {
-        (&self.status, self.window, &self.span) == (&other.status, other.window, &other.span)
+        (&self.status, self.window, &self.bar_style) == (&other.status, other.window, &other.bar_style)
             && Rc::ptr_eq(&self.marks, &other.marks)
     }
 }
@@ -284,9 +305,9 @@ fn Track(props: &TrackProps) -> Html {
             aria-valuenow={status.now.as_ms().to_string()} aria-valuetext={text}
             onpointerdown={on_down} onpointermove={on_move} onpointerup={on_up.clone()}
             onpointercancel={on_up} onkeydown={on_key}>
-            <div class="timeline__known" ~style={props.span.clone()} />
+            <div class="timeline__known" ~style={props.bar_style.clone()} />
             <div class="timeline__marks" aria-hidden="true">{ marks(&props.marks, props.window) }</div>
-            <div class="timeline__now" ~style={style(status.now)} />
+            <div class="timeline__now" ~style={style_at(status.now)} />
         </div>
     }
 }
@@ -306,7 +327,7 @@ fn command_for_key(key: &str, status: &Status, marks: &[TimelineMark]) -> Option
         "ArrowRight" | "ArrowUp" => Command::SeekStep((here + 1).min(status.steps_known)),
         "Home" => Command::SeekStep(0),
         "End" => Command::SeekStep(status.steps_known),
-        // After a click on the slider, these still turn the cards, as a clicker expects.
+        // A presenter's remote sends these keys to turn the story's cards, so a slider focused by a click ignores them.
         "PageUp" | "PageDown" if BY_POINTER.get() => return None,
         // `SeekStep` takes a count of completed steps, so `mark.step + 1` is just after the mark.
         "PageUp" => {
@@ -329,14 +350,17 @@ fn marks(marks: &[TimelineMark], window: Stretch) -> Html {
         .filter(|mark| mark.at >= window.from && mark.at <= window.from + window.span)
         .filter(|mark| {
             let bucket = mark.at.0 * MARK_BUCKETS / window.span.0;
-            last_bucket_by_kind[mark.kind as usize].replace(bucket) != Some(bucket)
+            // The marks are in order of time, so this keeps the first of each kind in each bucket.
+            let previous_bucket = last_bucket_by_kind[mark.kind as usize].replace(bucket);
+            previous_bucket != Some(bucket)
         })
         .map(|mark| {
-            html! { <svg class="mark-place" ~style={style(mark.at)}>{ shape(mark.kind) }</svg> }
+            html! { <svg class="mark-place" ~style={style_at(mark.at)}>{ shape(mark.kind) }</svg> }
         })
         .collect()
 }
 
+/// A mark's SVG path, centred on x = 0. In the order below: a triangle, a diamond, a bar, a circle and a cross.
 fn shape(kind: MarkKind) -> Html {
     let (class, d) = match kind {
         MarkKind::Fault => ("mark mark--fault", "M-5 1H5L0 10Z"),
@@ -368,6 +392,6 @@ fn legend(strings: &Strings, marks: &[TimelineMark]) -> Html {
 
 /// The inline style for an element at a given time. The style sheet computes its position and animates it when the
 /// window changes.
-fn style(at: Micros) -> String {
+fn style_at(at: Micros) -> String {
     format!("--at:{}", at.0)
 }

@@ -1,7 +1,9 @@
-//! A world as a scene, and a trace as a space-time diagram.
+//! Builds the data of two pictures: the [`Scene`], with the nodes, links and messages at one instant, and the
+//! [`SpaceTime`] diagram, with an arrow for each message in a window of time.
 //!
-//! A `Flight` is a message in flight, its `Leg` says when it is where, and a `Way` is its path on the stage. Progress
-//! along a path is in parts per million (ppm).
+//! A `Flight` is a message in flight, and a `Way` is its path on the stage. Its `Leg` gives its progress along that
+//! path at two times, in parts per million (ppm). A message *ends* when it is delivered or lost. The `cause` of that
+//! record is the record of its sending, which `Trace::head` looks up by id.
 
 use super::fault_labels::fault_labels;
 use super::paths::{Paths, Route};
@@ -21,13 +23,18 @@ const LANE_OFFSET: f64 = 9.0;
 /// How far from a node's outline a message's way begins and ends, in stage units.
 const END_GAP: f64 = 20.0;
 
-/// The number of records after a window that are searched for messages in flight during it.
-const LATER_MAX: u32 = 20_000;
+/// The number of the `Lie` of a node that does not lie.
+const HONEST: u16 = 0;
+/// The progress of a message that has arrived.
+const WHOLE_WAY_PPM: u32 = 1_000_000;
 
-/// The most messages in flight that a scene has. A link can ask for twenty thousand.
-const DRAWN_MAX: usize = 700;
-/// When there are more, it has only this many, the oldest.
-const DRAWN_OF_FLOOD: usize = 250;
+/// The number of records after a window that are searched for messages in flight during it.
+const LOOKAHEAD_RECORDS_MAX: u32 = 20_000;
+
+/// More messages in flight than this are a flood, which is too large to draw in full.
+const FLOOD_THRESHOLD: usize = 700;
+/// How many messages of a flood are drawn. They are the oldest.
+const FLOOD_SAMPLE_SIZE: usize = 250;
 /// The most lost messages that linger in a scene, the latest first.
 const LOST_MAX: usize = 200;
 /// Beyond this many links, a scene leaves out cuts between nodes that do not talk to each other.
@@ -39,20 +46,22 @@ pub(crate) struct Draw<'a> {
     /// The number of records up to the present.
     pub records: u32,
     pub trace: &'a (dyn Trace + 'static),
+    /// Each node's centre and radius, by the node's index.
     pub places: &'a [Place],
     pub paths: &'a Paths,
+    /// Computes the way between two nodes from `paths` and `places`.
     pub route: Route,
     pub now: Micros,
     pub lang: Lang,
 }
 
 /// The distinct unordered pairs of nodes, sorted.
-fn pairs(ways: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<(NodeId, NodeId)> {
+fn sorted_pairs(ends: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<(NodeId, NodeId)> {
     let mut pairs = Vec::new();
-    for pair in ways.map(|(a, b)| (a.min(b), a.max(b))) {
-        // Insertion is fast enough for so few, and keeps a sort's code out of the download.
-        if let Err(place) = pairs.binary_search(&pair) {
-            pairs.insert(place, pair);
+    for pair in ends.map(|(a, b)| (a.min(b), a.max(b))) {
+        // Inserting in order is fast enough here, and calling `sort` would make the WebAssembly larger.
+        if let Err(index) = pairs.binary_search(&pair) {
+            pairs.insert(index, pair);
         }
     }
     pairs
@@ -64,10 +73,10 @@ impl Draw<'_> {
         let nodes = self.world.ids().filter_map(|id| self.node(id)).collect();
         let flights = self.world.flights();
         let count = flights.len();
-        let drawn = if count > DRAWN_MAX { DRAWN_OF_FLOOD } else { count };
+        let drawn = if count > FLOOD_THRESHOLD { FLOOD_SAMPLE_SIZE } else { count };
         let drawn_flights = flights[..drawn].iter();
         let mut messages: Vec<SceneMessage> = drawn_flights.filter_map(|flight| self.message(flight, None)).collect();
-        messages.extend(self.lost(linger));
+        messages.extend(self.recently_lost(linger));
         Scene {
             backdrop,
             nodes,
@@ -79,22 +88,23 @@ impl Draw<'_> {
     }
 
     fn node(&self, id: NodeId) -> Option<SceneNode> {
-        let (slot, place) = (self.world.condition(id)?, self.places.get(id.index())?);
+        let (condition, place) = (self.world.condition(id)?, self.places.get(id.index())?);
+        // The lesson's summary of the node, such as its role and a badge like "term 3".
         let glance = self.world.glance(id, self.lang);
-        let vital = match slot.power {
-            // A node that is still to start is not one that failed.
+        let vital = match condition.power {
+            // `Off` means not started yet, which must not look like a crash.
             Power::Up | Power::Off => Vital::Up,
             Power::Paused(_) => Vital::Paused,
             Power::Down(_) => Vital::Down,
         };
         let name = self.world.name(id);
-        let signs = fault_labels(&slot, self.now, self.world, self.lang);
+        let signs = fault_labels(&condition, self.now, self.world, self.lang);
         let down = match (vital, self.lang) {
             (Vital::Down, Lang::En) => "down",
             (Vital::Down, Lang::Zh) => "已宕机",
             _ => "",
         };
-        let words = [&*name, down]
+        let description = [&*name, down]
             .into_iter()
             .chain(signs.iter().map(|sign| &**sign))
             .chain([&*glance.role, &*glance.badge])
@@ -107,17 +117,18 @@ impl Draw<'_> {
             at: place.at,
             radius: place.radius,
             vital,
-            slow: slot.slow,
-            drift_ppm: slot.clock.drift_ppm(),
-            lying: slot.lie.0 != 0,
-            disk_faulty: slot.writes != Writes::Durable,
+            slow: condition.slow,
+            drift_ppm: condition.clock.drift_ppm(),
+            lying: condition.lie.0 != HONEST,
+            disk_faulty: condition.writes != Writes::Durable,
             signs,
             arc: glance.arc,
             glance,
-            words,
+            words: description,
         })
     }
 
+    /// A message as it is drawn. `lost` is `None` while it is still in flight.
     fn message(&self, flight: &Flight, lost: Option<LossReason>) -> Option<SceneMessage> {
         let (a, b) = (self.world.name(flight.from), self.world.name(flight.to));
         let says = self.trace.says(flight.sent, self.lang)?;
@@ -137,7 +148,8 @@ impl Draw<'_> {
         })
     }
 
-    fn lost(&self, linger: Micros) -> Vec<SceneMessage> {
+    /// The messages lost at most `linger` ago, oldest first, and moved apart so that they do not overlap.
+    fn recently_lost(&self, linger: Micros) -> Vec<SceneMessage> {
         let mut lost: Vec<SceneMessage> = self
             .trace
             .range(0, self.records)
@@ -161,35 +173,39 @@ impl Draw<'_> {
         self.message(&flight, Some(reason))
     }
 
-    /// From edge to edge along the link, on the right-hand side of the direction of travel.
+    /// A message's path from one node's outline to the other's, on the right-hand side of the direction of travel.
     fn way(&self, from: NodeId, to: NodeId) -> Option<Way> {
         let way = (self.route)(self.paths, self.places, from, to)?;
         let (a, b) = (self.places.get(from.index())?, self.places.get(to.index())?);
         let length = a.at.distance(b.at);
-        if length < 1.0 {
+        let do_ends_coincide = length < 1.0;
+        if do_ends_coincide {
             return Some(way);
         }
-        // If the link is long enough, leave a gap at both ends, so that a message does not cover a node's name.
-        let gap = f64::min(END_GAP, (length - a.radius - b.radius) / 4.0);
+        // A gap at each end keeps a message off the node's name. It takes at most a quarter of the free length.
+        let free_length = length - a.radius - b.radius;
+        let gap = f64::min(END_GAP, free_length / 4.0);
         let (start, end) = (a.radius + gap, b.radius + gap);
         Some(way.beside(LANE_OFFSET).piece(start / length, 1.0 - end / length))
     }
 
-    /// The links to draw: those that the lesson always shows, and those with a message, a cut or `special` settings.
+    /// The links to draw: those that the lesson always shows, and those with a message, a cut or settings of their
+    /// own (`special`), such as a longer delay.
     fn links(&self, messages: &[SceneMessage]) -> Vec<SceneLink> {
         let network = self.world.network();
-        // Among two hundred nodes there are twenty thousand pairs, so these are looked up fast.
-        let used = pairs(messages.iter().map(|message| (message.from, message.to)));
-        let special = pairs(network.special().map(|(a, b, _)| (a, b)));
+        // Among two hundred nodes there are twenty thousand pairs, so the three lists are sorted for binary search.
+        let used_pairs = sorted_pairs(messages.iter().map(|message| (message.from, message.to)));
+        let special_pairs = sorted_pairs(network.special().map(|(a, b, _)| (a, b)));
         let cuts: Vec<(NodeId, NodeId)> = network.cuts().collect();
-        let cut = |a, b| cuts.binary_search(&(a, b)).is_ok();
+        let is_cut = |a, b| cuts.binary_search(&(a, b)).is_ok();
         let mut links = Vec::new();
         for a in self.world.ids() {
             for b in self.world.ids().skip(a.index() + 1) {
-                let has = |pairs: &[(NodeId, NodeId)]| pairs.binary_search(&(a, b)).is_ok();
-                let (used, special) = (has(&used), has(&special));
-                let (cut_ab, cut_ba) = (cut(a, b), cut(b, a));
-                let is_notable = used || (special || cut_ab || cut_ba) && links.len() < LINKS_MAX;
+                let is_among = |pairs: &[(NodeId, NodeId)]| pairs.binary_search(&(a, b)).is_ok();
+                let (used, special) = (is_among(&used_pairs), is_among(&special_pairs));
+                let (cut_ab, cut_ba) = (is_cut(a, b), is_cut(b, a));
+                let is_altered = special || cut_ab || cut_ba;
+                let is_notable = used || (is_altered && links.len() < LINKS_MAX);
                 if !is_notable && !self.world.is_linked(a, b) {
                     continue;
                 }
@@ -208,27 +224,30 @@ impl Draw<'_> {
         let mut diagram = self.past(self.records, (from, until), count_max);
         for flight in &self.world.flights() {
             if flight.leg.from_at <= until && diagram.arrows.len() < count_max {
-                diagram.arrows.extend(self.open_arrow(flight));
+                diagram.arrows.extend(self.in_flight_arrow(flight));
             }
         }
         diagram
     }
 
-    /// The diagram of a window according to the first `upto` records, excluding messages still in flight.
-    pub fn past(&self, upto: u32, (from, until): (Micros, Micros), count_max: usize) -> SpaceTime {
+    /// The diagram of a window according to the first `record_count` records, excluding messages still in flight.
+    pub fn past(&self, record_count: u32, (from, until): (Micros, Micros), count_max: usize) -> SpaceTime {
         let names = self.world.ids().map(|id| self.world.name(id)).collect();
-        // The records in the window are `first..last`.
-        let first = if from == Micros::ZERO { 0 } else { self.trace.first_after(from - Micros(1)) };
-        let last = self.trace.first_after(until).min(upto);
+        // The records in the window are `start..end`. Subtracting a microsecond includes those exactly at `from`.
+        let start = if from == Micros::ZERO { 0 } else { self.trace.first_after(from - Micros(1)) };
+        let end = self.trace.first_after(until).min(record_count);
+        // Both lists are built latest first, so that `count_max` cuts off the oldest, and are reversed at the end.
         let mut arrows = Vec::new();
         let mut points = Vec::new();
-        // Both lists are filled from the latest to the earliest, and reversed at the end. First come the messages
-        // that were sent by the window's end, and ended after it.
-        let later = self.trace.range(last, upto.min(last.saturating_add(LATER_MAX)));
-        let crossing = later.filter(|record| record.cause.is_some_and(|cause| cause.0 < last));
+
+        // First, the messages that were sent by the window's end and ended after it. They are found earliest first.
+        let after_window = self.trace.range(end, record_count.min(end.saturating_add(LOOKAHEAD_RECORDS_MAX)));
+        let crossing = after_window.filter(|record| record.cause.is_some_and(|sent| sent.0 < end));
         arrows.extend(crossing.filter_map(|record| self.ended_arrow(record)).take(count_max));
         arrows.reverse();
-        for record in self.trace.range(first, last).rev() {
+
+        // Then the window itself: an arrow for each message that ended, and a point for each other event at a node.
+        for record in self.trace.range(start, end).rev() {
             if arrows.len() >= count_max {
                 break;
             }
@@ -242,7 +261,8 @@ impl Draw<'_> {
         SpaceTime { names, arrows, down: Vec::new(), points }
     }
 
-    fn open_arrow(&self, flight: &Flight) -> Option<SpaceTimeArrow> {
+    /// The arrow of a message in flight, as far as the message has come.
+    fn in_flight_arrow(&self, flight: &Flight) -> Option<SpaceTimeArrow> {
         let sent = self.trace.head(flight.sent)?;
         let glyph = self.trace.glyph(flight.sent)?;
         Some(SpaceTimeArrow {
@@ -260,11 +280,12 @@ impl Draw<'_> {
         })
     }
 
+    /// The arrow of the message whose delivery or loss is `record`; `None` for any other record.
     fn ended_arrow(&self, record: AnyRecord) -> Option<SpaceTimeArrow> {
         let AnyEvent::MessageEnd { message, from, to, lost } = record.what else {
             return None;
         };
-        let (end_ppm, lost) = (lost.map_or(1_000_000, |(at_ppm, _)| at_ppm), lost.is_some());
+        let (end_ppm, lost) = (lost.map_or(WHOLE_WAY_PPM, |(at_ppm, _)| at_ppm), lost.is_some());
         let sent = self.trace.head(record.cause?)?;
         let glyph = self.trace.glyph(sent.id)?;
         Some(SpaceTimeArrow {
