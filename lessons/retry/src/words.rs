@@ -240,7 +240,7 @@ impl Wording for RetryLesson {
             Reply::Failed { why, unknown: true } =>
                 say("{}; it may have been charged", "{}；可能已扣款", outcome(Outcome::Failed(*why), lang)),
             Reply::Failed { why, unknown: false } =>
-                say("{}; nothing was charged", "{}；未扣款", outcome(Outcome::Failed(*why), lang)),
+                say("{}; the client assumes no charge", "{}；客户端认为未扣款", outcome(Outcome::Failed(*why), lang)),
         } }
     }
     /// `pay 5`, `quote`.
