@@ -78,7 +78,7 @@ pub fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
     use Note::*;
     kit::notes! { world, lang, match note {
         Received { client, statement: it } => {
-            rank: Detail, text: ("takes “{1}” from {0}", "接到 {0} 的“{1}”", name(*client), statement(*it, lang)),
+            rank: Detail, text: ("receives “{1}” from {0}", "接到 {0} 的“{1}”", name(*client), statement(*it, lang)),
         }
         Blocked { client, holder } => {
             rank: Major, text: ("lets {} wait for a lock of {}", "让 {} 等待 {} 的锁", name(*client), name(*holder)),

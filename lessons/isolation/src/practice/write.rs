@@ -59,8 +59,12 @@ impl Kind for Write {
             .answered(CONFLICT),
         Case::new("shared-lock", "A reader has a shared lock", "读取者持有共享锁").answered(WAIT),
         Case::new("cycle", "The write closes a cycle of waits", "写入使等待形成环").answered(DEADLOCK),
-        Case::new("newer-without-snapshot", "A newer version at another level", "其他级别下遇到更新的版本")
-            .answered(TAKE),
+        Case::new(
+            "newer-without-snapshot",
+            "A newer version, without snapshot isolation",
+            "非快照隔离下遇到更新的版本",
+        )
+        .answered(TAKE),
     ];
 
     fn rule(lang: Lang) -> &'static str {
