@@ -2,7 +2,7 @@
 //! requests are answered. The cache is not linearizable, as the task `backwards` shows.
 //!
 //! Each monitor is a function that sees every step, and returns a description of the violation if it finds one. Under
-//! `remember`, its first argument is state that it keeps between steps.
+//! `stateful_monitor`, its first argument is state that it keeps between steps.
 
 use crate::CacheLesson as This;
 use crate::prices::{Floors, is_delete_due, open, price, stale};

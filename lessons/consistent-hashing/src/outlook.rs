@@ -25,7 +25,7 @@ pub fn stored(world: &World<Ch>) -> Vec<Key> {
 /// Whether both nodes run, and hear each other.
 pub fn talk(world: &World<Ch>, a: NodeId, b: NodeId) -> bool {
     let runs = |id: NodeId| matches!(world.slots()[id.index()].power, Power::Up);
-    // `reach` counts the listed nodes that `a` can talk with.
+    // `count_reachable` counts the listed nodes that `a` can talk with.
     runs(a) && runs(b) && kit::count_reachable(world, a, [b].into_iter()) == 1
 }
 

@@ -1,6 +1,7 @@
 //! The sentences that tell the learner what the detector can still notice under the current faults.
 //!
-//! `hears(world, from, to)` means that messages get through in that direction, and `talks` that they do in both.
+//! `can_deliver(world, from, to)` means that messages get through in that direction, and `can_talk` that they do in
+//! both.
 
 use crate::HeartbeatLesson;
 use crate::protocol::{Heartbeat, Node, Swim, Variant};

@@ -3,7 +3,7 @@
 //! A *stamp* is the number of a commit, and identifies the versions that it wrote. `as_of(key, stamp)` is the version
 //! that was current just after that commit. An *unversioned* read returned an uncommitted value, or a version that the
 //! disk has lost since, so its stamp cannot be compared. Each check describes the first anomaly among a step's notes,
-//! which `told` searches like `find_map`.
+//! which `find_in_notes` searches like `find_map`.
 
 use crate::bank::{Step, World, stored};
 use crate::protocol::{Disk, Key, Note, Version};

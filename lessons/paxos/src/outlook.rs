@@ -1,7 +1,7 @@
 //! What Paxos can still do, given who runs and who reaches whom.
 //!
-//! `Mode::Single` chooses one value; `Mode::Multi` has a leader and chooses a sequence of commands. `hears` tests a
-//! link in one direction, and `talks` in both.
+//! `Mode::Single` chooses one value; `Mode::Multi` has a leader and chooses a sequence of commands. `can_deliver` tests
+//! a link in one direction, and `can_talk` in both.
 
 use crate::protocol::{FIRST_INSTANCE, Message, Mode, Paxos, Roles, Variant, Vote};
 use crate::story::{chosen, leads};

@@ -1,6 +1,6 @@
 //! The lesson's claims: acknowledged writes survive, in a single history, and clients get replies again after faults.
 //!
-//! A *view* is a numbered list of the primary and its backups. `remember` makes a monitor from a function with
+//! A *view* is a numbered list of the primary and its backups. `stateful_monitor` makes a monitor from a function with
 //! state. `unless` names a broken assumption, such as too many lost disks, after which a property is no longer
 //! claimed. `regardless` still detects a violation then, so that the page can mention it.
 

@@ -1,10 +1,10 @@
 //! The properties of quorum replication: reads are fresh if R + W > N, no acknowledged write is lost, and the copies
 //! converge.
 //!
-//! A *home* is one of the N replicas, and *siblings* are concurrent values of one key. `remember` makes a monitor
-//! from a function with state. `unless` names a broken assumption, after which a property is no longer claimed.
-//! `regardless` still detects a violation then, so that the page can mention it. `with_goal` keeps an earlier
-//! release's monitor for tasks, so that no mark changes.
+//! A *home* is one of the N replicas, and *siblings* are concurrent values of one key. `stateful_monitor` makes a
+//! monitor from a function with state. `unless` names a broken assumption, after which a property is no longer claimed.
+//! `regardless` still detects a violation then, so that the page can mention it. `with_goal` keeps an earlier release's
+//! monitor for tasks, so that no mark changes.
 
 mod promises;
 #[cfg(test)]

@@ -4,7 +4,8 @@
 //! serve behind a balancer; and reconciliation, where controllers write a plan to a store and hosts read it through
 //! caches. Workers and hosts have the lowest ids. `System` is this lesson's `World`, and `healing` its configuration.
 //!
-//! In the sentences, K is the kubelet and B the balancer. `hears` needs a link in one direction, and `talks` in both.
+//! In the sentences, K is the kubelet and B the balancer. `can_deliver` needs a link in one direction, and `can_talk`
+//! in both.
 
 use crate::parts::{FIRST, NO_BUG, ROOT, SECOND, System, hosts, in_service, is_in, is_root_down, name};
 use crate::protocol::{CACHES, CONTROLLERS, Mode, Phase, STORE};

@@ -1,7 +1,7 @@
 //! Tables of [`crate::session::Rows`]. A text in a row is either `("English", "中文", values…)` in the syntax of
 //! [`engine::i18n::say`], or an expression in braces.
 
-/// The rows of a lesson's messages.
+/// The rows of a lesson's messages. Write the fields in this order.
 ///
 /// | field | holds |
 /// | --- | --- |
@@ -51,6 +51,7 @@ macro_rules! messages {
 /// The rows of a lesson's notes.
 ///
 /// A note is an event that a handler reports, such as winning an election. Only `rank` and `text` are required.
+/// Write the fields in this order.
 ///
 /// | field | holds |
 /// | --- | --- |

@@ -122,8 +122,8 @@ fn restart_cache(world: &ShopWorld) -> Option<Input> {
     cache(world).filter(|id| is_down(world, *id)).map(|id| Input::node(id, NodeFault::Restart))
 }
 
-const YES: usize = 0;
-const NO: usize = 1;
+const HAPPENS: usize = 0;
+const DOES_NOT_HAPPEN: usize = 1;
 
 fn yes_or_no(_: &ShopWorld) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]
@@ -134,15 +134,15 @@ fn questions(_: &Params) -> Vec<Prediction<Shop>> {
         Question::<Shop>::new("pile-up")
             .asked_when(|world, _| cache(world).is_some_and(|id| is_down(world, id)))
             .options(yes_or_no)
-            .answer(|world, _| (state::waiting(world) >= QUEUED_IN_PILE_UP).then_some(YES))
+            .answer(|world, _| (state::waiting(world) >= QUEUED_IN_PILE_UP).then_some(HAPPENS))
             .within(Micros::from_s(3))
-            .otherwise(NO),
+            .otherwise(DOES_NOT_HAPPEN),
         Question::<Shop>::new("recovers")
             .asked_when(|world, _| is_cache_refilling(world))
             .options(yes_or_no)
-            .answer(|world, _| has_recovered(world).then_some(YES))
+            .answer(|world, _| has_recovered(world).then_some(HAPPENS))
             .within(Micros::from_s(10))
-            .otherwise(NO),
+            .otherwise(DOES_NOT_HAPPEN),
     ]
 }
 

@@ -2,7 +2,7 @@
 //! `&mut` argument is its memory. In the texts, K is the lock service and S the storage.
 //!
 //! A *token* is the rising number that comes with each grant of the lock. `book` is K's durable list of the holder and
-//! the waiters. `told` returns the first result that its closure gives for a note of this step.
+//! the waiters. `find_in_notes` returns the first result that its closure gives for a note of this step.
 
 use crate::facts::{added, believes, book, fault, is_backed, jumped, name, owner, server_fault, worker, workers};
 use crate::protocol::{Claim, Locks, Mode, Note, Phase, Reply, Timer, Token, Worker};

@@ -1,8 +1,8 @@
 //! The properties of probes and restarts: which workers the kubelet may kill, and how soon and how many it may start.
 //! Times are measured on the kubelet's clock. A `u32` set of workers has one bit for each.
 //!
-//! K is the kubelet. `remember` makes a monitor of a function whose first argument is its memory between steps, and
-//! `once` makes one of a condition.
+//! K is the kubelet. `stateful_monitor` makes a monitor of a function whose first argument is its memory between steps,
+//! and `once` makes one of a condition.
 
 use super::super::parts::{Records, System, all_run, clock, disk, is_in, kubelet, looping, name, once, record};
 use crate::protocol::{Cause, Healing, Message, Note, Outcome, Phase, Status, Timer};

@@ -25,7 +25,7 @@ const CARDS: &[Card] = &[
     Card::new("told", |world, _| on_its_way(world) >= 1)
         .act(|_| Some(ask(SENDER, &Next)))
         .pins(|seen| vec![seen.fact(SENDER, "number"), seen.message(|_| true)]),
-    // `catching` marks an act that needs a message in flight.
+    // `waits_for_message` marks an act that needs a message in flight.
     Card::new("copied", |world, _| on_its_way(world) >= 2)
         .act(copy_or_tell)
         .waits_for_message()
@@ -73,21 +73,21 @@ fn questions(_: &Params) -> Vec<Prediction<MyProtocol>> {
         Question::<MyProtocol>::new("taken")
             .asked_when(|world, _| on_its_way(world) >= 1)
             .options(yes_or_no)
-            .answer(|world, records| takes(world, records).then_some(YES))
+            .answer(|world, records| takes(world, records).then_some(TAKEN))
             .within(Micros::from_s(10))
-            .otherwise(NO),
+            .otherwise(NOT_TAKEN),
         Question::<MyProtocol>::new("copy")
             .asked_when(|world, _| on_its_way(world) >= 2)
             .options(yes_or_no)
-            .answer(|_, records| passes_over(records).then_some(NO))
+            .answer(|_, records| passes_over(records).then_some(NOT_TAKEN))
             .within(Micros::from_s(10))
-            .otherwise(YES),
+            .otherwise(TAKEN),
     ]
 }
 
 // The indexes of the options.
-const YES: usize = 0;
-const NO: usize = 1;
+const TAKEN: usize = 0;
+const NOT_TAKEN: usize = 1;
 
 fn yes_or_no(_: &World<MyProtocol>) -> Vec<Text> {
     vec![Text::new("yes", "会"), Text::new("no", "不会")]
