@@ -152,6 +152,21 @@ function tooSmall(page) {
 }
 
 export default {
+  async 'a fault in the story is still told after a reload, and can be undone'(visits) {
+    const lesson = await open(visits);
+    const { page } = lesson;
+    await lesson.unasked();
+    await lesson.toCard('leader');
+    await lesson.thing('node-0').click();
+    await (await lesson.offer('Crash')).click();
+    await page.locator('.node--down').waitFor();
+    await page.reload();
+    await page.locator('[data-role=last-act]', { hasText: /^You crashed .*S1/ }).waitFor();
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await page.locator('.story__step[data-story=leader]').waitFor();
+    assert.equal(await page.locator('.node--down').count(), 0);
+  },
+
   async 'a fault in the story is told in the place of its card, until Continue; a task begins without it'(visits) {
     const lesson = await open(visits);
     const { page } = lesson;

@@ -1,9 +1,13 @@
 //! A run's position when the reader left its page, restored by Back, Forward and Reload. It is saved per browser
 //! history entry, so a newly opened lesson starts from the beginning.
+//!
+//! An `entry` is the id of such a history entry. The browser tab's session storage holds, for each entry, the run, the
+//! task that was begun and the scroll position in *Reading*. It also names the one entry that is in presenter mode.
 
+use crate::ui::model::modes::SavedOwner;
 use crate::ui::model::run::RunCell;
 use gloo_events::{EventListener, EventListenerOptions};
-use std::cell::RefCell;
+use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::{History, Storage};
 
@@ -23,11 +27,11 @@ pub struct Keeper {
     _listeners: [EventListener; 2],
 }
 
+/// What a [`Keeper`] shares with its event listeners.
 struct Saver {
     entry: String,
     run: RunCell,
-    /// `shared`, `own`, or in free play `own` and a step, as in `own:41`.
-    owner: RefCell<String>,
+    owner: Cell<SavedOwner>,
 }
 
 fn history() -> Option<History> {
@@ -40,7 +44,7 @@ pub(in crate::ui) fn storage() -> Option<Storage> {
 }
 
 /// The storage key of a history entry's run. Its value is the owner, a space, and the run's link.
-fn key(entry: &str) -> String {
+fn run_key(entry: &str) -> String {
     format!("netsplit.moment.{entry}")
 }
 
@@ -57,15 +61,16 @@ pub fn entry() -> Option<String> {
 
 /// Returns the state saved for an entry.
 pub fn kept(entry: &str) -> Option<Kept> {
-    let kept = storage()?.get_item(&key(entry)).ok()??;
-    let (own, link) = kept.split_once(' ')?;
-    Some(Kept { link: link.to_owned(), own: own.starts_with("own") })
+    let stored = storage()?.get_item(&run_key(entry)).ok()??;
+    let (owner, link) = stored.split_once(' ')?;
+    Some(Kept { link: link.to_owned(), own: SavedOwner::decode(owner) != SavedOwner::Shared })
 }
 
-/// If the run of an entry was in free play, the step from which on its acts are the reader's.
-pub(in crate::ui) fn played_from(entry: &str) -> Option<u32> {
-    let kept = storage()?.get_item(&key(entry)).ok()??;
-    kept.strip_prefix("own:")?.split_once(' ')?.0.parse().ok()
+/// Who acted in the run that is saved for an entry.
+pub(in crate::ui) fn saved_owner(entry: &str) -> Option<SavedOwner> {
+    let stored = storage()?.get_item(&run_key(entry)).ok()??;
+    let (owner, _link) = stored.split_once(' ')?;
+    Some(SavedOwner::decode(owner))
 }
 
 /// Saves whether a history entry is in presenter mode, since a presenter's remote may send F5 and reload the page.
@@ -90,7 +95,7 @@ fn reading_key(entry: &str) -> String {
 }
 
 /// Saves the scroll position of the tab *Reading*, in pixels. `None` means that another tab is shown.
-pub(in crate::ui) fn set_read_at(entry: &str, top: Option<i32>) {
+pub(in crate::ui) fn set_reading_scroll(entry: &str, top: Option<i32>) {
     // If storage fails, Back just leads to the story.
     let _ = storage().map(|storage| match top {
         Some(top) => storage.set_item(&reading_key(entry), &top.to_string()),
@@ -99,7 +104,7 @@ pub(in crate::ui) fn set_read_at(entry: &str, top: Option<i32>) {
 }
 
 /// The saved scroll position of the tab *Reading*, if the entry was left in that tab.
-pub(in crate::ui) fn read_at(entry: &str) -> Option<i32> {
+pub(in crate::ui) fn reading_scroll(entry: &str) -> Option<i32> {
     storage()?.get_item(&reading_key(entry)).ok()??.parse().ok()
 }
 
@@ -128,7 +133,7 @@ pub fn is_kept() -> bool {
 impl Keeper {
     /// Starts guarding the run of this history entry.
     pub fn new(entry: &str, run: RunCell) -> Option<Self> {
-        let saver = Rc::new(Saver { entry: entry.to_owned(), run, owner: RefCell::new("shared".to_owned()) });
+        let saver = Rc::new(Saver { entry: entry.to_owned(), run, owner: Cell::default() });
         let window = web_sys::window()?;
         // A phone discards a hidden tab without `pagehide`.
         let listeners = ["pagehide", "visibilitychange"].map(|kind| {
@@ -140,16 +145,11 @@ impl Keeper {
 
     /// Records whether the reader has made the run their own.
     pub fn set_own(&self, own: bool) {
-        self.set_owner(own, None);
+        self.set_owner(if own { SavedOwner::Story } else { SavedOwner::Shared });
     }
 
-    /// Records whether the run is the reader's own and, in free play, the step at which their acts begin.
-    pub(in crate::ui) fn set_owner(&self, own: bool, played_from: Option<u32>) {
-        self.saver.owner.replace(match (own, played_from) {
-            (false, _) => "shared".to_owned(),
-            (true, None) => "own".to_owned(),
-            (true, Some(step)) => format!("own:{step}"),
-        });
+    pub(in crate::ui) fn set_owner(&self, owner: SavedOwner) {
+        self.saver.owner.set(owner);
     }
 }
 
@@ -167,8 +167,8 @@ impl Saver {
             return;
         };
         if let Ok(link) = run.link() {
-            let own = self.owner.borrow();
-            let _ = storage.set_item(&key(&self.entry), &format!("{own} {link}"));
+            let owner = self.owner.get().encode();
+            let _ = storage.set_item(&run_key(&self.entry), &format!("{owner} {link}"));
         }
     }
 }

@@ -42,9 +42,7 @@ pub fn choose(props: &Props, entry: Option<&str>, from_start: bool) -> Result<Mo
 
 /// Opens the first available of: the run saved for `entry`, `props.opened`, and the run that the URL describes.
 pub fn open(props: &Props, entry: Option<&str>) -> Result<Modes, LinkError> {
-    let saved = entry.and_then(resume::kept).and_then(|saved| Some((open_link(props, &saved.link).ok()?, saved.own)));
-    // A saved run is `own` if it counted as the learner's work, rather than as somebody else's shared run.
-    let (saved_run, was_own) = saved.unzip();
+    let saved_run = entry.and_then(resume::kept).and_then(|saved| open_link(props, &saved.link).ok());
     let restored_entry = if saved_run.is_some() { entry } else { None };
     let run = match saved_run.or(props.opened.as_ref().map(|opened| opened.0.clone())) {
         Some(run) => run,
@@ -54,7 +52,7 @@ pub fn open(props: &Props, entry: Option<&str>) -> Result<Modes, LinkError> {
     let arrival = Arrival {
         route: &with_saved_task(&props.route, restored_entry),
         asks_playground: asks_playground(&address()),
-        saved_owner: was_own.map(|was_own| (was_own, entry.and_then(resume::played_from))),
+        saved_owner: restored_entry.and_then(resume::saved_owner),
         seed: enrolment::seed(FIRST_SEED),
     };
     Ok(Modes::arrive(loaded_lesson(&props.route.id), run, &arrival))
@@ -88,7 +86,7 @@ fn with_saved_task(route: &LessonRoute, entry: Option<&str>) -> LessonRoute {
 /// Calls [`LessonModel::arrive`], and returns to the tab *Reading* if the page was left there.
 pub fn arrive(model: &mut LessonModel, route: &LessonRoute, entry: Option<&str>) {
     model.arrive(&with_saved_task(route, entry), &address(), resume::is_kept());
-    if entry.and_then(resume::read_at).is_some() {
+    if entry.and_then(resume::reading_scroll).is_some() {
         model.command(Command::ShowTab(READING_TAB));
     }
 }

@@ -46,8 +46,7 @@ impl HistoryEntry {
             self.run_saver = Keeper::new(id, player.run().clone());
         }
         if let Some(saver) = &self.run_saver {
-            let (is_own, free_play_start_step) = player.modes().saved_owner();
-            saver.set_owner(is_own, free_play_start_step);
+            saver.set_owner(player.modes().saved_owner());
         }
         if self.task.as_deref() != player.sandbox().task() {
             self.task = player.sandbox().task().map(str::to_owned);

@@ -45,19 +45,19 @@ pub fn go(anchor: &str) -> Callback<MouseEvent> {
 }
 
 /// Once the page has loaded, scrolls to the saved position, or else to the section that the URL names. From then on it
-/// saves the position under the current entry of the browser's history (`resume::set_read_at`).
+/// saves the position under the current entry of the browser's history (`resume::set_reading_scroll`).
 #[hook]
 pub fn use_place(is_loaded: bool, story: Option<&'static str>) {
     let entry = use_memo((), |()| resume::entry().unwrap_or_default());
-    let saved_scroll_top = *use_memo((), |()| resume::read_at(&entry));
+    let saved_scroll_top = *use_memo((), |()| resume::reading_scroll(&entry));
     use_effect_with(entry.clone(), move |entry| {
         let entry = entry.clone();
         // Any saved position, even 0, makes a reload return to this tab.
-        resume::set_read_at(&entry, saved_scroll_top.or(Some(0)));
+        resume::set_reading_scroll(&entry, saved_scroll_top.or(Some(0)));
         // If the history entry is unchanged on unmount, the reader switched tabs, so the position is forgotten.
         move || {
             if resume::entry().as_ref() == Some(&entry) {
-                resume::set_read_at(&entry, None);
+                resume::set_reading_scroll(&entry, None);
             }
         }
     });
@@ -75,7 +75,9 @@ pub fn use_place(is_loaded: bool, story: Option<&'static str>) {
                     }
                 }
             }
-            Some(EventListener::new(&window, "scroll", move |_| resume::set_read_at(&entry, Some(page.scroll_top()))))
+            Some(EventListener::new(&window, "scroll", move |_| {
+                resume::set_reading_scroll(&entry, Some(page.scroll_top()))
+            }))
         });
         move || drop(listener)
     });

@@ -5,9 +5,11 @@
 
 use super::given::Given;
 use super::owned::{Authorship, NEVER, OwnedRun, Owner};
+use super::saved_owner::SavedOwner;
 use super::{BUILD_TAB, Event, Mode, Modes, PLAY_TAB, STORY_TAB, TASKS_TAB, has_playground, is_set_up, story_of};
 use crate::lessons::Opening;
-use crate::session::asked_rule;
+use crate::session::script::Entry;
+use crate::session::{Session, asked_rule};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::RunCell;
 use kit::session::playground::Player;
@@ -18,7 +20,7 @@ pub struct Arrival<'a> {
     /// Whether the address asks for the playground.
     pub asks_playground: bool,
     /// After a reload or Back, what [`Modes::saved_owner`] returned when the page was left.
-    pub saved_owner: Option<(bool, Option<u32>)>,
+    pub saved_owner: Option<SavedOwner>,
     /// The seed for the reader's new runs.
     pub seed: u64,
 }
@@ -35,13 +37,13 @@ impl Modes {
     /// Starts with a run that the URL names, or that was restored after a reload.
     pub fn arrive(lesson: Option<&'static Opening>, run: RunCell, arrival: &Arrival) -> Self {
         let route = arrival.route;
-        let (was_own, free_play_start) = arrival.saved_owner.unwrap_or_default();
+        let saved_owner = arrival.saved_owner.unwrap_or_default();
         let mut modes = Self::autoplay(lesson, Some(run.clone()));
         let shown = &mut modes.shown;
 
         // Tasks that somebody else's run has already solved will earn nothing.
         shown.given = Given::of(route.brings_run().then_some(&run), route.show.is_some());
-        shown.own = was_own || !route.brings_run();
+        shown.own = saved_owner != SavedOwner::Shared || !route.brings_run();
         shown.stored = route.show.clone();
         let run = run.borrow();
         if let Some(lesson) = lesson {
@@ -58,17 +60,20 @@ impl Modes {
         shown.mode = if shown.own && modes.tab == STORY_TAB { Mode::Story } else { Mode::Free };
 
         // Decide which of the run's acts are the reader's.
-        shown.authorship = match shown.own {
-            true => Authorship::since(free_play_start.unwrap_or(0)),
-            false => Authorship::SHARED,
+        shown.authorship = match saved_owner {
+            SavedOwner::FreePlay { first_step } => Authorship::since(first_step),
+            _ if shown.own => Authorship::since(0),
+            _ => Authorship::SHARED,
         };
         if let Some(player) = &shown.player {
             shown.authorship.first_step = player.first_step();
-        } else if let Some(first_own_step) = free_play_start {
-            // Free play was restored: recover the reader's acts, and whether the story had done some of the work.
-            shown.acts = run.script().0;
-            shown.acts.retain(|act| act.step >= first_own_step);
-            shown.was_helped = first_own_step < NEVER && shown.has_foreign_work_by(first_own_step);
+        } else if let SavedOwner::InterruptedStory { first_step } = saved_owner {
+            shown.acts = inputs_since(&**run, first_step);
+            // There is no act if the run was rewound to before the interruption.
+            shown.interrupted = shown.acts.first().map(|act| act.step);
+        } else if let SavedOwner::FreePlay { first_step } = saved_owner {
+            shown.acts = inputs_since(&**run, first_step);
+            shown.was_helped = first_step < NEVER && shown.has_foreign_work_by(first_step);
             if shown.was_helped {
                 modes.tab = PLAY_TAB;
             }
@@ -85,23 +90,44 @@ impl Modes {
         modes
     }
 
-    /// What to save for a reload: whether the run is the reader's own and, in free play, the step at which their acts
-    /// begin. During *Replay without …* it describes the story's run.
-    pub fn saved_owner(&self) -> (bool, Option<u32>) {
+    /// What to save for a reload. During *Replay without …* it describes the story's run.
+    pub fn saved_owner(&self) -> SavedOwner {
         let run = self.story_behind_replay.as_ref().unwrap_or(&self.shown);
-        let is_free = run.is_own() && run.mode == Mode::Free;
-        (run.is_own(), is_free.then_some(run.authorship.own_from))
+        match (run.mode, run.interrupted) {
+            _ if !run.is_own() => SavedOwner::Shared,
+            (Mode::Free, _) if run.was_helped => {
+                SavedOwner::FreePlay { first_step: run.authorship.own_from.max(step_after_foreign_inputs(run)) }
+            }
+            (Mode::Free, _) => SavedOwner::FreePlay { first_step: run.authorship.own_from },
+            (_, Some(first_step)) if first_step >= step_after_foreign_inputs(run) => {
+                SavedOwner::InterruptedStory { first_step }
+            }
+            _ => SavedOwner::Story,
+        }
     }
+}
+
+/// The step after the last input that is not the reader's. It lies beyond their first act if they have switched to a
+/// branch with the story's inputs, which a reload must not turn into theirs.
+fn step_after_foreign_inputs(run: &OwnedRun) -> u32 {
+    let inputs = run.session().map(|session| session.script().0).unwrap_or_default();
+    inputs.iter().rfind(|input| !run.acts.contains(input)).map_or(0, |input| input.step + 1)
+}
+
+fn inputs_since(run: &dyn Session, first_step: u32) -> Vec<Entry> {
+    let mut inputs = run.script().0;
+    inputs.retain(|input| input.step >= first_step);
+    inputs
 }
 
 /// The tab to open; `None` means the story's. A task, a rule that the learner builds, and free play each have their
 /// tab. A stored run, or one that was shared at a card, has its text in the story's tab.
 fn first_tab(shown: &OwnedRun, arrival: &Arrival) -> Option<&'static str> {
     let (run, route) = (shown.session()?, arrival.route);
-    let (was_own, free_play_start) = arrival.saved_owner.unwrap_or_default();
+    let saved_owner = arrival.saved_owner.unwrap_or_default();
     let is_shared_free_play = route.run.is_some() && !run.script().0.is_empty() && !shown.is_at_card();
-    let is_restored_free_play = free_play_start.is_some();
-    let is_restored_story = was_own && !is_restored_free_play;
+    let is_restored_free_play = matches!(saved_owner, SavedOwner::FreePlay { .. });
+    let is_restored_story = matches!(saved_owner, SavedOwner::Story | SavedOwner::InterruptedStory { .. });
     let is_playground = shown.player.is_some();
     match route.task.as_deref() {
         _ if is_playground => Some(PLAY_TAB),

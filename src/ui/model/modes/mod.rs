@@ -12,6 +12,7 @@ mod access;
 mod arrival;
 mod given;
 mod owned;
+mod saved_owner;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
@@ -23,6 +24,7 @@ use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use owned::Owner;
 pub use owned::{Authorship, OwnedRun};
+pub use saved_owner::SavedOwner;
 
 /// The tab with the story.
 pub const STORY_TAB: &str = "story";

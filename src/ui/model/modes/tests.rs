@@ -44,7 +44,7 @@ fn new_run() -> Box<dyn Session> {
 }
 
 impl Page {
-    fn open(route: LessonRoute, run: Box<dyn Session>, saved_owner: Option<(bool, Option<u32>)>) -> Self {
+    fn open(route: LessonRoute, run: Box<dyn Session>, saved_owner: Option<SavedOwner>) -> Self {
         let arrival = Arrival { route: &route, asks_playground: false, saved_owner, seed: 1 };
         let modes = Modes::arrive(Some(raft()), cell(run), &arrival);
         Self { modes, route }
@@ -149,10 +149,49 @@ fn the_story_keeps_its_card_whatever_happens_to_the_learners_run() {
         &[Tab(PLAY_TAB), Tab(READING_TAB), Restart],
         &[Tab(TASKS_TAB), Tab(READING_TAB), Restart],
         &[Crash(1), Tab(PLAY_TAB), Undo],
+        &[Crash(1), Reload, Undo],
+        &[Crash(1), Wait, Reload, Reload, Tab(PLAY_TAB)],
         &[Tab(PLAY_TAB), Suggestion, Switch, Tab(TASKS_TAB)],
     ] {
         let page = Page::at_card(3).after(presses).after(&[Tab(STORY_TAB)]);
         assert_eq!(page.state(), Page::at_card(3).state(), "{presses:?}");
+    }
+}
+
+#[test]
+fn a_reload_keeps_the_readers_interruption_of_a_story() {
+    let page = Page::at_card(3).after(&[Crash(1), Wait, Request]);
+    let (state, acts) = (page.state(), page.modes.shown.acts.clone());
+    let page = page.after(&[Reload]);
+    assert_eq!((page.state(), &page.modes.shown.acts), (state, &acts));
+    page.run().borrow_mut().inject(Input::node(NodeId(2), NodeFault::Crash)).expect("the server is up");
+    assert_eq!(page.after(&[Reload]).modes.shown.acts, [], "another's fault does not become the reader's");
+}
+
+#[test]
+fn a_reload_on_the_storys_branch_does_not_earn_the_storys_task() {
+    for last_presses in [&[Reload, Request][..], &[Tab(PLAY_TAB), Reload, Request]] {
+        let page = Page::at_card(1).after(&[Continue; 12]);
+        let end = page.run().borrow().status().step;
+        page.run().borrow_mut().seek(10);
+        let page = page.after(&[Request]);
+        page.run().borrow_mut().switch_branch(0);
+        page.run().borrow_mut().seek(end);
+        let page = page.after(last_presses);
+        assert!(page.run().borrow().tasks().iter().any(|it| it.solved.is_some()));
+        assert_eq!(page.earned(), [""; 0], "{last_presses:?}");
+    }
+}
+
+#[test]
+fn a_saved_owner_keeps_its_stored_form() {
+    for (word, owner) in [
+        ("shared", SavedOwner::Shared),
+        ("own", SavedOwner::Story),
+        ("own@41", SavedOwner::InterruptedStory { first_step: 41 }),
+        ("own:41", SavedOwner::FreePlay { first_step: 41 }),
+    ] {
+        assert_eq!((&*owner.encode(), SavedOwner::decode(word)), (word, owner));
     }
 }
 
@@ -191,6 +230,7 @@ fn a_task_is_earned_by_hand_and_not_by_the_story_or_the_playground() {
     for page in [
         after_story(&[Crash(1), Undo]),
         after_story(&[]).after(&[Reload, Request]),
+        after_story(&[]).after(&[Request, Reload]),
         after_story(&[]).after(&[Tool, Request]),
         after_story(&[]).after(&[Tool, Reload, Request]),
         for_task().after(&[Playground, Suggestion, Wait, Request]),
