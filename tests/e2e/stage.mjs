@@ -105,6 +105,18 @@ export default {
     }
   },
 
+  async 'the hint on the stage covers no lamp and no history'(visits) {
+    for (const screen of [{}, PHONE]) {
+      const { page } = await visits.visit({ ...screen, path: '#/lesson/isolation', calm: true });
+      const covered = await page.locator('.stage .coach rect').evaluate((rect) => {
+        const hint = rect.getBoundingClientRect();
+        const boxes = [...document.querySelectorAll('.stage .lamps text')].map((text) => text.getBoundingClientRect());
+        return boxes.map((box) => box.left < hint.right && hint.left < box.right && box.top < hint.bottom && hint.top < box.bottom);
+      });
+      assert.deepEqual([...new Set(covered)], [false]);
+    }
+  },
+
   async 'an election, a commit, a loss, a crash and a heal each leave their mark, and a leap shows how things stood'(visits) {
     const lesson = await visits.visit(AT_START);
     const { page } = lesson;

@@ -343,7 +343,7 @@ fn node_for_hint(board: &Board, staging: &Staging) -> Option<NodeId> {
         let node = nodes.iter().find(|node| node.id == id);
         node.is_some_and(|node| nodes.iter().any(|other| other.at.y < node.at.y))
     };
-    // The hint for a node in the top row would cover the lamps.
+    // Lamps leave no room for a hint above the top row.
     let with_room = staging.servers.iter().find(|id| staging.lamps.is_empty() || is_below_top_row(**id));
     leader.or(with_room.or(staging.servers.first()).copied())
 }

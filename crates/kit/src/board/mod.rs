@@ -117,6 +117,8 @@ pub struct Board {
     pub arcs: Vec<TimerArc>,
     /// The timers of the elements of class `timer__left`, in order.
     pub countdowns: Vec<TimerArc>,
+    /// The areas of the lamps and of the clients' history.
+    panel_areas: Vec<Area>,
     /// The occupied areas, and what did not fit.
     room: Occupancy,
 }
@@ -197,6 +199,7 @@ impl Board {
             (lamps_markup, board.lamp_words) = (lamps_markup + &markup, board.lamp_words + &words);
         }
         board.lamps = lamps_markup.into();
+        board.panel_areas = board.room.taken.clone();
         board.draw_nodes((&staging, &source.plates), layout, card, nodes_of_card.as_deref(), lazy, showing);
         board.ground = ground::draw(&staging, card, layout, &mut board.room, &mut notes, showing.lang);
         // While a card highlights its own subjects, no link is drawn as busy.
@@ -220,7 +223,7 @@ impl Board {
         board
     }
 
-    /// Writes a hint beside a node, where no plate is and, if there is room, no message passes.
+    /// Writes a hint beside a node, clear of plates, lamps and the history and, if there is room, of links.
     pub fn hint(&mut self, layout: &Layout, node: NodeId, words: &str) {
         const HEIGHT: f64 = 28.0;
         const PADDING: f64 = 10.0;
@@ -231,6 +234,7 @@ impl Board {
         let mut room = Occupancy::new(self.size);
         let plates = self.figures.iter().map(|figure| svg::grown(figure.area, PLATE_CLEARANCE));
         room.taken = plates.collect();
+        room.taken.extend_from_slice(&self.panel_areas);
         room.text_boxes = layout.backdrop_text_boxes();
         // The search for space starts a little beyond the node, as seen from the centre of the stage.
         let outward = svg::at(self.size.x / 2.0, self.size.y / 2.0).toward(node.at, 1.1);
