@@ -132,7 +132,9 @@ tables! {
     predict_wrong: "Not this time.", "这次不对。";
     predict_lucky: "You guessed it.", "猜中了。";
     predict_unlucky: "This run goes another way.", "这次运行出现了另一种结果。";
-    predict_answer: "What happens: {0}", "结果是：{0}";
+    predict_answer: "In this run the answer is “{0}”.", "这次运行的答案是“{0}”。";
+    predict_chosen: "You chose “{0}”. ", "你选了“{0}”。";
+    predict_ahead: "The simulator ran ahead, and the answer was “{0}”.", "模拟器提前算出了后面的经过，答案是“{0}”。";
     predict_skip: "Go on without answering", "不回答，继续";
     predict_go_on: "Go on and see", "继续，看结果";
     predict_ask: "Ask me questions", "向我提问";

@@ -393,7 +393,10 @@ async fn a_question_explains_itself_only_once_answered() {
     let answer = Answer { chosen: 1, right: 0 };
     card.update(props(Some(answer))).await;
     assert!(card.text("section").contains(explanation));
-    assert!(card.text("[role=status]").starts_with(EN.actions().predict_wrong));
+    assert_eq!(
+        card.text("[role=status] > p"),
+        "Not this time. You chose “yes”. The simulator ran ahead, and the answer was “no”."
+    );
     let reply = "S1 got no majority.";
     assert!(card.text("[role=status]").contains(reply), "who chose yes is answered");
     assert_eq!(card.text(".option--right"), "no");

@@ -81,9 +81,12 @@ fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse, on: &C
         // The answer was revealed without a choice, as in presenter mode.
         _ => ("", None),
     };
+    // On a phone the feedback pushes the options out of view, so it repeats a choice that missed.
+    let missed_option = prediction.options.get(answer.chosen).filter(|_| answer.chosen != answer.right);
+    let choice = missed_option.map(|option| fill(actions.predict_chosen, &[option.get(lang)]));
     html! {
         <div role="status">
-            <p><strong>{ verdict }</strong>{ " " }{ fill(strings.actions().predict_answer, &[right]) }</p>
+            <p><strong>{ verdict }</strong>{ " " }{ choice }{ fill(actions.predict_ahead, &[right]) }</p>
             { feedback.map(prose_text) }
             { prose_text(parts.answer) }
             <button type="button" class="btn btn--primary predict__go" onclick={dismiss}>
