@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { AT_START, INSPECTING, LAPTOP, PHONE } from './browser.mjs';
 import { LESSONS } from './lessons.mjs';
+import { isInFull } from './turns.mjs';
 
 /** Plays the lesson Retry until the customer is charged twice. */
 async function chargedTwice(visits, options) {
@@ -64,7 +65,7 @@ export default {
     for (const screen of [{ ...LAPTOP, lang: 'en' }, { ...PHONE, lang: 'zh' }]) {
       const lesson = await visits.visit({ ...INSPECTING, ...screen });
       const { page } = lesson;
-      for (const { id } of LESSONS) {
+      for (const { id } of LESSONS.filter(({ id }) => isInFull(id))) {
         const last = await page.waitForSelector('[data-role=run]');
         await page.evaluate((id) => (location.hash = `#/lesson/${id}`), id);
         await page.waitForFunction((last) => !last.isConnected, last);

@@ -1,13 +1,15 @@
-// The two tests of every lesson, each in one visit: whoever adds a lesson gets them. thorough.mjs has more.
+// The tests of every lesson, each in one visit: whoever adds a lesson gets them. A lesson that is tested in full has two,
+// and any other has a short one. thorough.mjs has more.
 
 import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findings } from './access.mjs';
 import { assertAlive } from './arrival.mjs';
 import { APP, PATIENCE_MS, PHONE } from './browser.mjs';
 import { tryNoLines } from './build.mjs';
-import { printed } from './cli.mjs';
+import { netsplit, printed } from './cli.mjs';
 import { LESSONS, forEachLesson } from './lessons.mjs';
 import { tagged } from './tags.mjs';
 import { walkStories } from './walk.mjs';
@@ -157,33 +159,57 @@ async function crashAndWork(lesson) {
   return link;
 }
 
-/** All that a lesson has besides its story, on a phone. Every other lesson is in the dark theme, and every fifth goes by the map. */
-async function useTools(visits, lesson) {
-  const { id, rules } = lesson;
+/** Opens a lesson's page on a phone, crashes a node, and gives the run's link. Every other lesson is in the dark theme. */
+async function crashAndShare(visits, lesson) {
+  const { id } = lesson;
   const theme = LESSONS.indexOf(lesson) % 2 ? 'dark' : 'light';
   // Trunk's build has no page of its own for any lesson.
   const hasPages = (await fetch(`${visits.address}raft/`, { method: 'HEAD' })).ok;
   const visit = await visits.visit({ ...PHONE, theme, path: hasPages ? `${id}/` : `#/lesson/${id}`, clock: true });
-  const { page } = visit;
   await assertAlive(visit);
-  const { hash, digest } = await crashAndWork(visit);
+  const link = await crashAndWork(visit);
+  assert.equal(netsplit('run', id, '--link', link.address).json.digest, link.digest);
+  return { visit, link };
+}
 
+/** Each lesson has a chunk of its own, which only a fresh load has to wait for. */
+async function loadLink(visit, { hash, digest }) {
+  await visit.revisit(hash);
+  await visit.page.locator('.banner').waitFor();
+  await visit.until({ digest });
+}
+
+/** Opens the search for failures and the tab Practice, for each of which a lesson has a further chunk. */
+async function openChunks(visit, { id }) {
+  const { page } = visit;
+  await visit.lookInside();
+  await page.locator('#tab-checks').click();
+  await page.locator('[data-role=search-open]').click();
+  await page.locator('[data-role=search-go]').waitFor();
+  if (!existsSync(join(import.meta.dirname, `../../lessons/${id}/recorded/practice.txt`))) return;
+  await visit.show('practice');
+  await page.locator('.practice[data-question]').waitFor();
+}
+
+/** All that a lesson has besides its story, on a phone. Every fifth lesson goes by the map. */
+async function useTools(visits, lesson) {
+  const { id, rules } = lesson;
+  const { visit, link } = await crashAndShare(visits, lesson);
+  const { page } = visit;
   await page.evaluate(() => localStorage.setItem('netsplit.open', 'start'));
   if (LESSONS.indexOf(lesson) % 5 === 0) {
     await page.goto(visits.address);
     await page.waitForSelector(APP);
     await fromMapAndBack(visit, id, 40);
   }
-  // Each lesson has a chunk of its own, which only a fresh load has to wait for.
-  await visit.revisit(hash);
-  await page.locator('.banner').waitFor();
-  await visit.until({ digest });
+  await loadLink(visit, link);
 
   await checkTabs(visit, lesson);
   if (rules.length > 0) {
     await tryNoLines(visit);
     assert.deepEqual(await findings(page, '[data-role=build]'), []);
   }
+  await openChunks(visit, lesson);
   await page.evaluate(() => localStorage.setItem('netsplit.inside', 'closed'));
   // The link above has shown that this lesson's chunk is awaited. The rest of a fresh load is the same for all.
   await playStored(visit, id, visits.address, { loads: LESSONS.indexOf(lesson) % 7 === 1 });
@@ -192,4 +218,9 @@ async function useTools(visits, lesson) {
 export default forEachLesson([], (lesson) => ({
   'Continue leads through its stories, whose hardest cards can be read on every screen': tagged(['sample'], (visits) => walkStories(visits, lesson)),
   'its page, a crash, the map, its link, its tabs, a rule and its stored runs work on a phone': (visits) => useTools(visits, lesson),
+  'its page, a crash, its link and its chunks work': tagged(['visit'], async (visits) => {
+    const { visit, link } = await crashAndShare(visits, lesson);
+    await loadLink(visit, link);
+    await openChunks(visit, lesson);
+  }),
 }));

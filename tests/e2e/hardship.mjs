@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { APP, AT_START, INSPECTING } from './browser.mjs';
 import { tagged } from './tags.mjs';
+import { isInFull } from './turns.mjs';
 
 /** Waits until the service worker has what was opened: the lesson once it was told which. */
 async function kept(page) {
@@ -101,8 +102,7 @@ export default {
     assert.ok(await page.evaluate(() => globalThis.hasAsked), 'the browser is asked to keep the copy');
     await context.setOffline(true);
     const lessons = await page.locator('.map .tile__link, .home__levels a').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
-    for (const hash of lessons) {
-      const id = hash.split('/').at(-1);
+    for (const id of lessons.map((hash) => hash.split('/').at(-1)).filter((id) => isInFull(id))) {
       // The page that the build made for it, and the app in it.
       await page.goto(`${visits.address}zh-CN/${id}/`);
       await page.locator(`${APP} [data-role=run]`).waitFor();

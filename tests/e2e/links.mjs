@@ -108,7 +108,7 @@ export default {
     assert.equal(json.now_us, status.now_us);
   }),
 
-  'every lesson has the digest of the command line': tagged(['firefox-only'], async (visits) => {
+  'every lesson has the digest of the command line': tagged(['firefox-only', 'digests'], async (visits) => {
     const { page } = await visits.visit(AT_START);
     for (const { id: name } of LESSONS) {
       const stored = await (await fetch(new URL(`text/${name}.runs.txt`, visits.address))).text();

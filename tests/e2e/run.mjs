@@ -6,7 +6,8 @@
 // enough. --lesson runs only the tests of that lesson. --thorough gives every lesson the tests of thorough.mjs.
 // NETSPLIT_DIST is the folder of the built site (dist), CHROME and FIREFOX the browsers (found on PATH),
 // NETSPLIT_CLI the command line (target/debug/netsplit), which lists the lessons, and NETSPLIT_WORKERS how many tests
-// run at once. Pictures of failed tests go to test-results/.
+// run at once. NETSPLIT_IN_FULL leaves out the repetitions that it does not name: see turns.mjs.
+// Pictures of failed tests go to test-results/.
 // A test whose browser is missing is skipped, and says why. One that fails is run once more, alone, after the others: if it
 // passes then, the last lines name it as flaky. The closing line counts.
 
@@ -20,6 +21,7 @@ import { Visits, launch, launchFirefox } from './browser.mjs';
 import { Lacking } from './lacking.mjs';
 import { allTests, select } from './select.mjs';
 import { serve } from './server.mjs';
+import { commandFor } from './turns.mjs';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 const PICTURES = join(ROOT, 'test-results');
@@ -49,7 +51,8 @@ const problems = new Map();
 async function main() {
   const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
   const tags = [...(values.tag ?? []), ...(values.brief ? ['brief'] : [])];
-  const tests = select(await allTests(), { tags, lessons: values.lesson, words: positionals, isThorough: values.thorough });
+  const inFull = process.env.NETSPLIT_IN_FULL;
+  const tests = select(await allTests(), { tags, lessons: values.lesson, words: positionals, isThorough: values.thorough, inFull });
   const site = await serve(resolve(process.env.NETSPLIT_DIST ?? join(ROOT, 'dist')));
   await rm(PICTURES, { recursive: true, force: true });
   const started = performance.now();
@@ -60,6 +63,7 @@ async function main() {
   console.log(`\nBy topic, with ${WORKERS} tests at once: ${topics.join(', ')}`);
   console.log(`\n${seconds(performance.now() - started)} in all`);
   if (values.brief) console.log(`--brief left out all but ${tests.length} tests.`);
+  for (const name of ended.failed) console.log(`To repeat: ${commandFor(name)}${values.thorough ? ' --thorough' : ''}`);
   console.log(summary(ended, problems).join('\n'));
   process.exitCode = ended.failed.length > 0 || ended.passed.length + ended.flaky.length === 0 ? 1 : 0;
 }

@@ -2,6 +2,7 @@
 
 import { readFile, readdir } from 'node:fs/promises';
 import { TAGS } from './tags.mjs';
+import { OTHER_BROWSERS, isInFull } from './turns.mjs';
 
 /** The lessons that always get the thorough set. `cargo xtask sweep` gives it to all. */
 const THOROUGH = ['raft'];
@@ -47,11 +48,19 @@ export async function allTests() {
   return (await Promise.all(topicsIn(Object.fromEntries(sources)).map(ofTopic))).flat();
 }
 
+/** Whether a test runs when the lessons and browsers of `inFull` have their turn. A test of a feature always does. */
+function hasTurn({ tags }, inFull) {
+  if (tags.includes('firefox') && !tags.includes('digests') && !isInFull(OTHER_BROWSERS, inFull)) return false;
+  const lesson = tags.find((tag) => tag.startsWith('lesson:'))?.slice('lesson:'.length);
+  return lesson === undefined || isInFull(lesson, inFull) !== tags.includes('visit');
+}
+
 /**
  * The tests to run, the long ones first. They have all of `tags`, are of one of `lessons`, and have one of `words` in
- * their names; an empty list leaves nothing out. With `isThorough` every lesson gets the thorough set.
+ * their names; an empty list leaves nothing out. With `isThorough` every lesson gets the thorough set. `inFull` is the
+ * value of NETSPLIT_IN_FULL.
  */
-export function select(all, { tags = [], lessons = [], words = [], isThorough = false }, thorough = THOROUGH) {
+export function select(all, { tags = [], lessons = [], words = [], isThorough = false, inFull = 'all' }, thorough = THOROUGH) {
   const known = new Set(all.flatMap((test) => test.tags));
   const named = [...lessons, ...thorough];
   const unknown = [...tags, ...named.map((id) => `lesson:${id}`)].find((tag) => !known.has(tag));
@@ -61,6 +70,7 @@ export function select(all, { tags = [], lessons = [], words = [], isThorough = 
   const isNamed = (test, word) => test.name.includes(word);
   const isInDepth = (test) => isThorough || thorough.some((id) => isOf(test, id));
   const tests = all
+    .filter((test) => hasTurn(test, inFull))
     .filter((test) => !test.tags.includes(isInDepth(test) ? 'sample' : 'thorough'))
     .filter((test) => tags.every((tag) => test.tags.includes(tag)))
     .filter((test) => lessons.length === 0 || lessons.some((id) => isOf(test, id)))

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { attemptAll, summary } from './attempts.mjs';
 import { select, testsOf, topicsIn } from './select.mjs';
 import { tagged } from './tags.mjs';
+import { commandFor } from './turns.mjs';
 
 const test = (...tags) => tagged(tags, () => {});
 
@@ -28,6 +29,19 @@ export default {
     assert.deepEqual(chosen({ lessons: ['b'] }), ['t: b story', 't: b sample']);
     assert.deepEqual(chosen({ lessons: ['b'], isThorough: true }), ['t: b story', 't: b deep']);
     assert.deepEqual(chosen({ words: ['plain', 'b st'] }), ['t: b story', 't: plain']);
+  },
+
+  'out of its turn a lesson gets one visit and Firefox only its digests, and every test of a feature still runs'() {
+    const all = testsOf('t', {
+      feature: test('firefox'),
+      digest: test('firefox-only', 'digests'),
+      ...Object.fromEntries(['raft', 'b'].flatMap((id) => [[id, test(`lesson:${id}`)], [`${id} visit`, test(`lesson:${id}`, 'visit')]])),
+    });
+    const inTurn = (inFull) => select(all, { inFull }).map(({ name }) => name.replace('t: ', '')).sort();
+    assert.deepEqual(inTurn('workshop'), ['Firefox: digest', 'b visit', 'feature', 'raft']);
+    assert.deepEqual(inTurn('b, browsers'), ['Firefox: digest', 'Firefox: feature', 'b', 'feature', 'raft']);
+    assert.deepEqual(inTurn(undefined), inTurn('b,browsers'));
+    assert.equal(commandFor("t: it's", 'b'), `NETSPLIT_IN_FULL='b' node tests/e2e/run.mjs 't: it'\\''s'`);
   },
 
   'an unknown tag, lesson or word, and a choice of nothing, are errors'() {

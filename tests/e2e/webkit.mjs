@@ -15,6 +15,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { attemptAll, summary } from './attempts.mjs';
 import { serve } from './server.mjs';
+import { OTHER_BROWSERS, isInFull } from './turns.mjs';
 
 const DIST = resolve(process.env.NETSPLIT_DIST ?? join(import.meta.dirname, '../../dist'));
 /** The longest that anything may take: a step of the story plays in real time. */
@@ -22,7 +23,7 @@ const PATIENCE_MS = 60_000;
 /** More than a story has cards. */
 const PRESSES_MAX = 20;
 
-const TESTS = {
+const DIGEST_TESTS = {
   async 'the workshop has its editor, the native digest, and a check that finds a failure'(page) {
     const rows = readFileSync(join(import.meta.dirname, '../../crates/workshop/tests/digests.txt'), 'utf8');
     const [, digest, link] = rows.split('\n')[0].split(' ');
@@ -31,7 +32,10 @@ const TESTS = {
     await page.press('[data-role=check]');
     await until('The verdict', () => page.run(() => /^Run \d+:/.test(document.querySelector('[data-role=verdict] h2').textContent)));
   },
+};
 
+/** These repeat Chromium's tests, and so run only in the other browsers' turn. */
+const REPETITIONS = {
   async 'Continue leads through the story of Raft'(page) {
     await page.press('.story__ask input');
     const cards = new Set();
@@ -172,7 +176,8 @@ async function attempt({ name, test }, address) {
 }
 
 async function main() {
-  const tests = Object.entries(TESTS).map(([title, test]) => ({ name: `WebKit: ${title}`, test }));
+  const inTurn = { ...DIGEST_TESTS, ...(isInFull(OTHER_BROWSERS) && REPETITIONS) };
+  const tests = Object.entries(inTurn).map(([title, test]) => ({ name: `WebKit: ${title}`, test }));
   const folders = (process.env.PATH ?? '').split(delimiter);
   const absent = ['WebKitWebDriver', 'Xvfb'].find((name) => !folders.some((folder) => existsSync(join(folder, name))));
   if (absent) {
@@ -189,6 +194,7 @@ async function main() {
   } catch (error) {
     console.log(error.stack);
   }
+  if (ended.failed.length > 0) console.log('To repeat: node tests/e2e/webkit.mjs');
   process.stdout.write(`${summary(ended).join('\n')}\n`, () => process.exit(ended.failed.length === 0 ? 0 : 1));
 }
 

@@ -245,7 +245,7 @@ export default {
     assert.match(await page.locator('li:has(.tile__foot--good)').innerText(), /Elect a leader/);
   }),
 
-  'every assignment has the digest that it has natively': tagged(['firefox'], async (visits) => {
+  'every assignment has the digest that it has natively': tagged(['firefox', 'digests'], async (visits) => {
     const rows = (await readFile(join(TESTS, 'digests.txt'), 'utf8')).trim().split('\n').map((line) => line.split(' '));
     assert.equal(rows.length, 10);
     const { page } = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: '#/lesson/workshop' });

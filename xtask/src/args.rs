@@ -17,10 +17,11 @@ Tasks:
                               reads in target/workshop/; the other tasks do so themselves
   test                        run every kind of check briefly, and say what was left out
         [--core]              only the engine, the kit, five lessons, and wasm-bindgen-test: the quickest
-        [--all]               every check in full; lints and download budgets fail it too
+        [--all]               every stage and every test of a feature; lints and download budgets fail it too.
+                              Raft and five lessons, chosen by the commit, are tested in full
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly
-  sweep                       run the long sweeps of the lessons, the assignments and the pages, and play a new lesson
+  sweep                       test every lesson, assignment and page in full, with more seeds, and play a new lesson
         [--only PART]         one of lessons, workshop, new-lesson and pages
   bench                       measure the engine, seeking and scenes in the browser
   picture                     record the README's animation and the manual's screenshots from dist/
@@ -103,7 +104,7 @@ pub enum Depth {
     Brief,
     /// With the full numbers.
     Full,
-    /// Also fails on what a newer compiler can cause in sound code: lints, and a few more bytes.
+    /// Also fails on what a newer compiler can cause in sound code: lints, and a few more bytes. Repetitions take turns.
     Strict,
 }
 

@@ -1,7 +1,8 @@
 //! Runs a test over many seeds on two threads, and decides how many seeds it gets.
 //!
 //! A test states its `full` count. By default a twentieth of that is run. `NETSPLIT_ALL` asks for the full count, and
-//! `NETSPLIT_SWEEP` for a *long sweep*, which multiplies the count of random runs.
+//! `NETSPLIT_SWEEP` for a *long sweep*, which multiplies the count of random runs. `NETSPLIT_SAFETY` asks for the full
+//! count only where a protocol's safety or a released sample is checked.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
@@ -53,10 +54,18 @@ pub fn runs(full: u64) -> u64 {
     }
 }
 
-/// How many of many recorded cases are checked: as [`seeds`] of `count`, but all with `NETSPLIT_SWEEP`.
+/// As [`runs`], for a check of safety or of released samples, which `NETSPLIT_SAFETY` gives its full count too.
+pub(crate) fn safety_runs(full: u64) -> u64 {
+    match is_set("NETSPLIT_SAFETY") {
+        true => runs(full).max(full),
+        false => runs(full),
+    }
+}
+
+/// How many of many recorded cases are checked: as [`safety_runs`] of `count`, but all with `NETSPLIT_SWEEP`.
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn sample(count: u64) -> u64 {
-    if is_set("NETSPLIT_SWEEP") { u64::MAX } else { seeds(count) }
+    if is_set("NETSPLIT_SWEEP") { u64::MAX } else { safety_runs(count) }
 }
 
 /// The cases that a sweep runs, as [`seeds`] counts them: all, or the last twentieth.
@@ -70,7 +79,7 @@ pub fn share<T>(mut cases: Vec<T>) -> Vec<T> {
 pub fn all_hold(what: &str, full: u64, run: impl Fn(u64) -> u32 + Sync) {
     let seeds = match is_set("NETSPLIT_SWEEP") {
         true => runs(full),
-        false => runs(full).min(full.div_ceil(HOLD_DIVISOR)),
+        false => safety_runs(full).min(full.div_ceil(HOLD_DIVISOR)),
     };
     let steps = AtomicU64::new(0);
     on_two_threads(seeds, |seed| {

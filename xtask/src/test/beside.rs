@@ -6,9 +6,9 @@ use std::sync::mpsc::{Receiver, channel};
 use std::time::Instant;
 use std::{env, thread};
 
-use super::counts;
 use super::named::TestNames;
 use super::report::{ONLY_WARNINGS, StageResult, WARNED};
+use super::{Scope, counts, turns};
 use crate::args::Depth;
 use crate::run::{self, Heartbeat};
 
@@ -20,16 +20,17 @@ pub struct Background {
 
 impl Background {
     /// Starts the first of these stages.
-    pub fn start(stages: Vec<&'static str>, depth: Depth) -> Result<Self, String> {
+    pub fn start(stages: Vec<&'static str>, scope: &Scope) -> Result<Self, String> {
         let program = env::current_exe().map_err(|error| format!("cannot find xtask: {error}"))?;
         if !stages.is_empty() {
             run::say(&format!("In the background: {}.", stages.join(", then ")));
         }
         let (sender, results) = channel();
+        let scope = scope.clone();
         let thread = thread::spawn(move || {
             for stage in stages {
-                let result = captured(&program, stage, depth);
-                let is_last = result.1.problem.is_some() && depth != Depth::Strict;
+                let result = captured(&program, stage, &scope);
+                let is_last = result.1.problem.is_some() && scope.depth != Depth::Strict;
                 if sender.send(result).is_err() || is_last {
                     return;
                 }
@@ -62,10 +63,11 @@ impl Background {
     }
 }
 
-fn captured(program: &Path, stage: &str, depth: Depth) -> (String, StageResult) {
+fn captured(program: &Path, stage: &str, scope: &Scope) -> (String, StageResult) {
     let started = Instant::now();
     let mut command = Command::new(program);
-    command.args(["test", "--only", stage]).args(match depth {
+    command.env(turns::VARIABLE, scope.turn.value());
+    command.args(["test", "--only", stage]).args(match scope.depth {
         Depth::Brief => Some("--brief"),
         Depth::Full => None,
         Depth::Strict => Some("--all"),

@@ -6,7 +6,8 @@ use std::path::Path;
 use std::process::Command;
 
 use super::report::StageResult;
-use super::{Depth, lints, native, tally};
+use super::turns::{self, Turn};
+use super::{Depth, Scope, lints, native, tally};
 use crate::chunks::io_error;
 use crate::setup::toolchain::TARGET;
 use crate::setup::{self, Need, browser};
@@ -14,9 +15,10 @@ use crate::tree::Tree;
 use crate::{bundle, hook, run};
 
 const RUNNER: &str = "wasm-bindgen-test-runner";
+const WEBKIT_TESTS: &str = "tests/e2e/webkit.mjs";
 
 /// Runs the component tests in `tests/web`, with wasm-bindgen-test.
-pub fn components(tree: &Tree, depth: Depth) -> StageResult {
+pub fn components(tree: &Tree, &Scope { depth, .. }: &Scope) -> StageResult {
     // To reuse a build, a brief run compiles as trunk does, and a full run with clippy, as the lints do.
     tally::run_stage(in_browser(tree, depth != Depth::Brief).args(["--", "--skip", "bench::"])).without_skips(depth)
 }
@@ -66,29 +68,30 @@ fn prepare_runner(tree: &Tree, command: &mut Command) {
 }
 
 /// All tests on the site in `dist/`, or a few on trunk's build.
-pub fn end_to_end(tree: &Tree, depth: Depth) -> StageResult {
-    match depth {
+pub fn end_to_end(tree: &Tree, scope: &Scope) -> StageResult {
+    match scope.depth {
         Depth::Brief => on_trunks_build(tree, &tree.compiled("xtask/tested")),
         // Everything that these tests need is installed by now, so none should be skipped.
-        Depth::Full | Depth::Strict => on_dist(tree, "tests/e2e/run.mjs").without_skips(depth),
+        Depth::Full | Depth::Strict => on_dist(tree, "tests/e2e/run.mjs", &scope.turn).without_skips(scope.depth),
     }
 }
 
-/// Builds the site, and gives every lesson the thorough end-to-end tests.
+/// Builds the site, and runs all end-to-end tests in all browsers, with the thorough ones for every lesson.
 pub fn sweep(tree: &Tree) -> Result<(), String> {
-    let more = [Need::Lints, Need::Shell, Need::Firefox];
+    let more = [Need::Lints, Need::Shell, Need::Firefox, Need::WebKit];
     setup::ready(tree, &[setup::TO_BUILD, &more].concat())?;
     // The sweep needs the `netsplit` binary to list the lessons. Building it this way reuses the tests' build.
     run::stream(native::cargo_test(tree).arg("--no-run"))?;
     bundle::build(tree, None)?;
-    let mut node = node(tree, &tree.path("dist"));
-    run::stream(node.args(["tests/e2e/run.mjs", "--thorough", "--tag", "thorough"]))
+    let node = || node(tree, &tree.path("dist"), &Turn::Everything);
+    run::stream(node().args(["tests/e2e/run.mjs", "--thorough"]))?;
+    run::stream(node().arg(WEBKIT_TESTS))
 }
 
-pub fn webkit(tree: &Tree, depth: Depth) -> StageResult {
-    let outcome = on_dist(tree, "tests/e2e/webkit.mjs");
+pub fn webkit(tree: &Tree, scope: &Scope) -> StageResult {
+    let outcome = on_dist(tree, WEBKIT_TESTS, &scope.turn);
     match browser::can_have_webkit(tree) {
-        true => outcome.without_skips(depth),
+        true => outcome.without_skips(scope.depth),
         false => outcome,
     }
 }
@@ -99,20 +102,21 @@ fn on_trunks_build(tree: &Tree, dist: &Path) -> StageResult {
     let mut trunk = tree.without_clippy("trunk");
     let made = fs::create_dir_all(dist).map_err(|error| io_error(dist, &error));
     let built = made.and_then(|()| run::stream(trunk.args(["build", "--dist"]).arg(dist)));
-    StageResult::from(built).and_then(|| tally::run_stage(node(tree, dist).args(["tests/e2e/run.mjs", "--brief"])))
+    let mut node = node(tree, dist, &Turn::Everything);
+    StageResult::from(built).and_then(|| tally::run_stage(node.args(["tests/e2e/run.mjs", "--brief"])))
 }
 
-fn on_dist(tree: &Tree, script: &str) -> StageResult {
+fn on_dist(tree: &Tree, script: &str, turn: &Turn) -> StageResult {
     let dist = tree.path("dist");
     match dist.join("raft").is_dir() {
-        true => tally::run_stage(node(tree, &dist).arg(script)),
+        true => tally::run_stage(node(tree, &dist, turn).arg(script)),
         false => Err("there is no built site in dist/: run `cargo xtask build` first".to_owned()).into(),
     }
 }
 
-fn node(tree: &Tree, dist: &Path) -> Command {
+fn node(tree: &Tree, dist: &Path, turn: &Turn) -> Command {
     let mut node = browser::node(tree);
-    node.env("NETSPLIT_DIST", dist);
+    node.env("NETSPLIT_DIST", dist).env(turns::VARIABLE, turn.value());
     if std::env::var_os("NETSPLIT_CLI").is_none() {
         node.env("NETSPLIT_CLI", tree.compiled(&format!("debug/netsplit{EXE_SUFFIX}")));
     }

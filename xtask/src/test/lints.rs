@@ -3,13 +3,13 @@
 use std::process::Command;
 
 use super::report::StageResult;
-use super::{Depth, browser, native};
+use super::{Depth, Scope, browser, native};
 use crate::run;
 use crate::setup::{self, toolchain::TARGET};
 use crate::site;
 use crate::tree::Tree;
 
-pub fn format(tree: &Tree, _: Depth) -> StageResult {
+pub fn format(tree: &Tree, _: &Scope) -> StageResult {
     let Some(arguments) = setup::rustfmt(tree) else {
         return Err("rustfmt is missing".to_owned()).into();
     };
@@ -27,7 +27,7 @@ pub fn with_clippy(tree: &Tree, program: &str) -> Command {
 }
 
 /// Compiles the native tests, and in full the benchmarks and the rewriter too.
-pub fn native(tree: &Tree, depth: Depth) -> StageResult {
+pub fn native(tree: &Tree, &Scope { depth, .. }: &Scope) -> StageResult {
     let lint_targets = |targets: &[&str]| check_warnings(native::cargo_test(tree).arg("--no-run").args(targets), depth);
     if depth == Depth::Brief {
         return lint_targets(&[]);
@@ -41,7 +41,7 @@ pub fn native(tree: &Tree, depth: Depth) -> StageResult {
 
 /// Lints the page and its tests for wasm. The kit is linted again with the feature `split`, since only it has code for
 /// that feature alone.
-pub fn wasm(tree: &Tree, depth: Depth) -> StageResult {
+pub fn wasm(tree: &Tree, &Scope { depth, .. }: &Scope) -> StageResult {
     let mut split = tree.command("cargo");
     split.args(["clippy", "--target", TARGET, "--no-deps", "--features", "split", "--package", "netsplit-kit"]);
     check_warnings(browser::in_browser(tree, true).arg("--no-run"), depth)
@@ -49,12 +49,12 @@ pub fn wasm(tree: &Tree, depth: Depth) -> StageResult {
 }
 
 /// ESLint and `tsc --checkJs`. Their versions are pinned, so what they find always fails.
-pub fn javascript(tree: &Tree, _: Depth) -> StageResult {
+pub fn javascript(tree: &Tree, _: &Scope) -> StageResult {
     run::stream(tree.command("npm").args(["run", "--silent", "lint"])).into()
 }
 
 /// ruff for all Python, and mypy for its sources. Their versions are pinned, so what they find always fails.
-pub fn python(tree: &Tree, _: Depth) -> StageResult {
+pub fn python(tree: &Tree, _: &Scope) -> StageResult {
     let lint = || {
         let module = |name| setup::python::module(tree, name);
         run::stream(module("ruff")?.args(["check", "crates"]))?;

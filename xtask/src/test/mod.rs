@@ -6,8 +6,10 @@ mod counts;
 mod lints;
 mod named;
 mod native;
+mod processor;
 mod report;
 mod tally;
+mod turns;
 
 use std::thread::JoinHandle;
 use std::time::Instant;
@@ -19,7 +21,9 @@ use crate::{bundle, run};
 use beside::Background;
 pub use browser::{bench, run_wasm, sweep as sweep_pages};
 pub use native::sweep;
+use processor::Meter;
 use report::{Report, StageResult};
+use turns::Turn;
 
 /// A queue of stages. Lanes run in parallel: cargo's lock lets only one compile, while the others run tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,7 +41,15 @@ struct Stage {
     lane: Lane,
     /// The tools for a full run, and those for a brief run. The latter is `None` if a brief run skips this stage.
     needs: (&'static [Need], Option<&'static [Need]>),
-    run: fn(&Tree, Depth) -> StageResult,
+    run: fn(&Tree, &Scope) -> StageResult,
+}
+
+/// How much a run of the tests covers.
+#[derive(Clone)]
+pub struct Scope {
+    depth: Depth,
+    /// What gets the full numbers, unless `depth` is brief.
+    turn: Turn,
 }
 
 const fn always(needs: &'static [Need]) -> (&'static [Need], Option<&'static [Need]>) {
@@ -129,8 +141,12 @@ fn needs_of(stages: &[Stage], depth: Depth) -> Vec<Need> {
 /// The error is empty because everything has already been reported.
 pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     let planned = select_stages(wanted, depth)?;
+    let scope = Scope { depth, turn: Turn::find(tree, depth)? };
     let (mut report, mut missing_tools, mut compiler) = (Report::new(depth), Vec::new(), None);
-    let begun = Instant::now();
+    let (begun, meter) = (Instant::now(), Meter::start());
+    // A run that is stopped for its length has no summary, so the turn is named first too.
+    let turn = scope.turn.line().filter(|_| depth != Depth::Brief);
+    turn.iter().for_each(|line| run::tell(line));
     report.stage(SET_UP, &[], || {
         let needs = needs_of(&planned, depth);
         if depth == Depth::Strict && planned.len() > 1 {
@@ -149,7 +165,7 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     let start = |lane, should_run: bool| {
         let in_lane = stages.iter().filter(|stage| stage.lane == Lane::Background(lane));
         let names = in_lane.filter(|_| stages.len() > 1 && is_set_up && should_run);
-        Background::start(names.map(|stage| stage.name).collect(), depth)
+        Background::start(names.map(|stage| stage.name).collect(), &scope)
     };
     let mut lanes = vec![start(0, true)?, start(1, true)?];
     for stage in &stages {
@@ -159,7 +175,7 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
         }
         report.stage(stage.name, stage.prerequisites(), || match stage.lane {
             Lane::Background(lane) if stages.len() > 1 => lanes[lane].collect(),
-            _ => (stage.run)(tree, depth),
+            _ => (stage.run)(tree, &scope),
         });
     }
     Background::stop(lanes);
@@ -167,6 +183,7 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     let _ = compiler.map(JoinHandle::join);
     let mut left_out = left_out(&planned, depth);
     left_out.extend((*wanted == Stages::Core).then(|| native::BEYOND_CORE.to_owned()));
+    report.remarks.extend(meter.finish().into_iter().chain(turn));
     run::tell(&report.summary(begun.elapsed(), &left_out));
     match report.has_failed() {
         true => Err(String::new()),
@@ -230,10 +247,10 @@ fn left_out(stages: &[Stage], depth: Depth) -> Vec<String> {
     left_out
 }
 
-fn build(tree: &Tree, depth: Depth) -> StageResult {
+fn build(tree: &Tree, scope: &Scope) -> StageResult {
     match bundle::build(tree, None) {
         Ok(None) => StageResult::default(),
-        Ok(Some(warning)) => StageResult::warned(warning, depth == Depth::Strict),
+        Ok(Some(warning)) => StageResult::warned(warning, scope.depth == Depth::Strict),
         Err(problem) => Err(problem).into(),
     }
 }

@@ -9,11 +9,13 @@ use std::thread::{self, JoinHandle};
 
 use serde_json::Value;
 
+use super::named::{TO_REPEAT, failed_in_cargo};
 use super::report::StageResult;
 use super::tally::Tally;
-use super::{Depth, lints};
+use super::{Depth, Scope, lints, turns};
 use crate::chunks::io_error;
 use crate::run::{self, Heartbeat};
+use crate::setup::{self, Need};
 use crate::tree::Tree;
 
 /// The variable that names the folder of the histories which `tests/it/cli_lin/known.rs` reads.
@@ -22,6 +24,46 @@ const HISTORIES: &str = "NETSPLIT_HISTORIES";
 /// The flags that make a test binary print each test's duration. They need `RUSTC_BOOTSTRAP`, which would make cargo
 /// rebuild dependencies. So this module runs the binaries directly.
 const REPORT_TIME_FLAGS: [&str; 2] = ["-Zunstable-options", "--report-time"];
+
+/// The variables that give a test binary its full numbers of seeds: for all sweeps, or only for those of safety and of
+/// released samples. See `crates/testkit/src/seeds.rs`.
+const ALL_SEEDS: &str = "NETSPLIT_ALL";
+const SAFETY_SEEDS: &str = "NETSPLIT_SAFETY";
+
+/// A compiled test program.
+#[derive(Debug, PartialEq, Eq)]
+struct Binary {
+    path: PathBuf,
+    /// The name of its target, such as `it`.
+    target: String,
+    package: String,
+    /// The package's folder.
+    folder: PathBuf,
+}
+
+impl Binary {
+    /// The lesson or part in whose turn it is tested in full. The other binaries always are.
+    fn turn_name(&self, tree: &Tree) -> Option<&str> {
+        match (self.package.as_str(), self.target.as_str()) {
+            ("netsplit", "it") => Some(turns::INTEGRATION),
+            ("netsplit-workshop", _) => Some(turns::WORKSHOP),
+            _ => self.folder.strip_prefix(tree.path("lessons")).ok()?.to_str(),
+        }
+    }
+
+    /// The variable that is set for it, if any.
+    fn seeds_variable(&self, tree: &Tree, scope: &Scope) -> Option<&'static str> {
+        let is_in_full = self.turn_name(tree).is_none_or(|name| scope.turn.has(name));
+        (scope.depth != Depth::Brief).then_some(if is_in_full { ALL_SEEDS } else { SAFETY_SEEDS })
+    }
+
+    /// For each test that failed in `output`, a line with the command that repeats it.
+    fn repeat_lines(&self, output: &str, variable: Option<&str>) -> String {
+        let (variable, package) = (variable.map(|name| format!("{name}=1 ")).unwrap_or_default(), &self.package);
+        let line = |test| format!("{TO_REPEAT}{variable}cargo test -p {package} -- --include-ignored --exact {test}\n");
+        output.lines().filter_map(failed_in_cargo).map(line).collect()
+    }
+}
 
 /// Cargo's arguments that select packages.
 type Packages = &'static [&'static str];
@@ -59,32 +101,34 @@ pub fn compile_ahead(tree: &Tree) -> JoinHandle<()> {
     thread::spawn(move || drop(run::quietly(cargo.arg("--no-run"))))
 }
 
-pub fn tests(tree: &Tree, depth: Depth) -> StageResult {
-    run_all(tree, WORKSPACE, depth).unwrap_or_else(|problem| Err(problem).into())
+pub fn tests(tree: &Tree, scope: &Scope) -> StageResult {
+    run_all(tree, WORKSPACE, scope).unwrap_or_else(|problem| Err(problem).into())
 }
 
-pub fn core_tests(tree: &Tree, depth: Depth) -> StageResult {
-    run_all(tree, CORE, depth).unwrap_or_else(|problem| Err(problem).into())
+pub fn core_tests(tree: &Tree, scope: &Scope) -> StageResult {
+    run_all(tree, CORE, scope).unwrap_or_else(|problem| Err(problem).into())
 }
 
 /// Runs several binaries at once, since each ends with its slowest test alone on one core.
-fn run_all(tree: &Tree, packages: Packages, depth: Depth) -> Result<StageResult, String> {
+fn run_all(tree: &Tree, packages: Packages, scope: &Scope) -> Result<StageResult, String> {
     const NO_PANIC: &str = "counting does not panic";
     let mut binaries = compile(tree, packages)?;
     // The largest tend to take longest.
-    binaries.sort_by_key(|(binary, _)| Reverse(binary.metadata().map_or(0, |file| file.len())));
+    binaries.sort_by_key(|binary| Reverse(binary.path.metadata().map_or(0, |file| file.len())));
     let results = Mutex::new((Tally::default(), 0));
     let mut doctests = cargo_test_for(tree, packages);
     // Doctests get their own thread, since they compile on one core and may wait for cargo's lock.
     let doctests = thread::spawn(move || captured(doctests.arg("--doc")));
     let heartbeat = Heartbeat::start("running the tests");
-    run::on_all_cores(&binaries, |(binary, package)| {
-        let runner = || runner(tree, binary, package, depth);
+    run::on_all_cores(&binaries, |binary| {
+        let variable = binary.seeds_variable(tree, scope);
+        let runner = || runner(tree, binary, variable);
         let reports_times = run::ask(runner().args(REPORT_TIME_FLAGS).arg("--list")).is_some();
-        let (output, ran) = captured(runner().args(REPORT_TIME_FLAGS.iter().filter(|_| reports_times)));
+        let (mut output, ran) = captured(runner().args(REPORT_TIME_FLAGS.iter().filter(|_| reports_times)));
+        output += &binary.repeat_lines(&output, variable);
         let (tally, allowed_skips) = &mut *results.lock().expect(NO_PANIC);
-        run::tell(&format!("    $ {} in {}", binary.display(), package.display()));
-        tally.add(&output, ran.map_err(|error| io_error(binary, &error)));
+        run::tell(&format!("    $ {} in {}", binary.path.display(), binary.folder.display()));
+        tally.add(&output, ran.map_err(|error| io_error(&binary.path, &error)));
         *allowed_skips += output.lines().filter(|line| lacks_histories(line)).count() as u64;
         Ok(())
     })?;
@@ -93,7 +137,7 @@ fn run_all(tree: &Tree, packages: Packages, depth: Depth) -> Result<StageResult,
     let (mut tally, allowed_skips) = results.into_inner().expect(NO_PANIC);
     run::tell("    $ cargo test --doc");
     tally.add(&output, ran.map_err(|error| format!("cargo could not run: {error}")));
-    Ok(tally.finish().with_skips_up_to(allowed_skips, depth))
+    Ok(tally.finish().with_skips_up_to(allowed_skips, scope.depth))
 }
 
 /// All that a command prints, and whether it succeeded.
@@ -103,24 +147,25 @@ fn captured(command: &mut Command) -> (String, io::Result<bool>) {
     (output, ran)
 }
 
-/// Runs the tests of the lessons and of grading with the largest numbers of seeds.
+/// Runs the tests of the lessons, of grading and of the top crate with the largest numbers of seeds.
 pub fn sweep(tree: &Tree) -> Result<(), String> {
+    setup::ready(tree, &[Need::Workshop])?;
     let mut cargo = tree.command("cargo");
-    cargo.args(["test", "--package", "lesson-*", "--package", "netsplit-homework"]);
+    cargo.args(["test", "--package", "lesson-*", "--package", "netsplit-homework", "--package", "netsplit"]);
     run::stream(cargo.env("NETSPLIT_SWEEP", "1"))
 }
 
-fn runner(tree: &Tree, binary: &Path, package: &Path, depth: Depth) -> Command {
+fn runner(tree: &Tree, binary: &Binary, seeds_variable: Option<&str>) -> Command {
     // These tests can fill every core, so they yield to the other stages, which often can use only one.
     let is_nice = cfg!(unix) && tree.which("nice").is_some();
-    let binary = binary.to_string_lossy();
-    let mut runner = tree.command(if is_nice { "nice" } else { &binary });
+    let program = binary.path.to_string_lossy();
+    let mut runner = tree.command(if is_nice { "nice" } else { &program });
     if is_nice {
-        runner.args(["-n", "7", &binary]);
+        runner.args(["-n", "7", &program]);
     }
-    runner.current_dir(package).env("CARGO_MANIFEST_DIR", package);
-    runner.env("RUSTC_BOOTSTRAP", "1").env_remove("NETSPLIT_ALL");
-    runner.envs((depth != Depth::Brief).then_some(("NETSPLIT_ALL", "1")));
+    runner.current_dir(&binary.folder).env("CARGO_MANIFEST_DIR", &binary.folder);
+    runner.env("RUSTC_BOOTSTRAP", "1").env_remove(ALL_SEEDS).env_remove(SAFETY_SEEDS);
+    runner.envs(seeds_variable.map(|name| (name, "1")));
     // A wrong folder must fail those tests, so only the variable is checked.
     let has_histories = std::env::var_os(HISTORIES).is_some();
     runner.args(has_histories.then_some("--include-ignored"));
@@ -132,8 +177,8 @@ fn lacks_histories(line: &str) -> bool {
     line.contains(&format!(" ... ignored, needs {HISTORIES}"))
 }
 
-/// Compiles the tests, and gives each binary with the folder of its package.
-fn compile(tree: &Tree, packages: Packages) -> Result<Vec<(PathBuf, PathBuf)>, String> {
+/// Compiles the tests.
+fn compile(tree: &Tree, packages: Packages) -> Result<Vec<Binary>, String> {
     let mut cargo = cargo_test_for(tree, packages);
     cargo.args(["--no-run", "--message-format=json-render-diagnostics"]);
     let mut binaries = Vec::new();
@@ -145,11 +190,17 @@ fn compile(tree: &Tree, packages: Packages) -> Result<Vec<(PathBuf, PathBuf)>, S
 }
 
 /// The test binary that a message of cargo announces.
-fn binary(message: &str) -> Option<(PathBuf, PathBuf)> {
-    let message: Value = serde_json::from_str(message).ok()?;
-    let binary = message["executable"].as_str()?;
-    let package = Path::new(message["manifest_path"].as_str()?).parent()?;
-    (message["profile"]["test"] == true).then(|| (binary.into(), package.into()))
+fn binary(message: &str) -> Option<Binary> {
+    let message: Value = serde_json::from_str(message).ok().filter(|it: &Value| it["profile"]["test"] == true)?;
+    // The id ends in `FOLDER#NAME@VERSION`, or in `NAME#VERSION` if the folder has the package's name.
+    let (location, rest) = message["package_id"].as_str()?.rsplit_once('#')?;
+    let package = rest.split_once('@').map(|(name, _)| name).or(location.rsplit('/').next())?;
+    Some(Binary {
+        path: message["executable"].as_str()?.into(),
+        target: message["target"]["name"].as_str()?.into(),
+        package: package.into(),
+        folder: Path::new(message["manifest_path"].as_str()?).parent()?.into(),
+    })
 }
 
 #[cfg(test)]
@@ -172,13 +223,50 @@ mod tests {
         assert!(["engine", "kit", "raft"].iter().all(|it| CORE.contains(&&*format!("--package=netsplit-{it}"))));
     }
 
+    fn announced(folder: &str, package_id: &str, target: &str, is_test: bool) -> Option<Binary> {
+        let message = serde_json::json!({
+            "package_id": format!("path+file://{folder}#{package_id}"),
+            "manifest_path": format!("{folder}/Cargo.toml"),
+            "target": { "name": target },
+            "profile": { "test": is_test },
+            "executable": "b\\c",
+        });
+        binary(&message.to_string())
+    }
+
     #[test]
     fn only_test_binaries_are_run() {
-        let message =
-            |test| format!(r#"{{"manifest_path":"a/Cargo.toml","profile":{{"test":{test}}},"executable":"b\\c"}}"#);
-        assert_eq!(binary(&message(true)), Some(("b\\c".into(), "a".into())));
-        assert_eq!(binary(&message(false)), None);
+        let expect =
+            Binary { path: "b\\c".into(), target: "t".into(), package: "xtask".into(), folder: "/xtask".into() };
+        assert_eq!(announced("/xtask", "0.1.7", "t", true), Some(expect));
+        assert_eq!(announced("/xtask", "0.1.7", "t", false), None);
         assert_eq!(binary(r#"{"reason":"build-finished","success":true}"#), None);
+    }
+
+    #[test]
+    fn what_waits_for_its_turn_keeps_its_sweeps_of_safety_and_the_rest_is_always_tested_in_full() {
+        let (tree, turn) = (Tree::at(Path::new("/top")), turns::Turn::Only(vec!["raft".into()]));
+        for (folder, package, target, expect) in [
+            ("/top/lessons/raft", "lesson-raft", "lesson", ALL_SEEDS),
+            ("/top/lessons/paxos", "lesson-paxos", "lesson", SAFETY_SEEDS),
+            ("/top", "netsplit", "it", SAFETY_SEEDS),
+            ("/top/crates/workshop", "netsplit-workshop", "workshop", SAFETY_SEEDS),
+            ("/top", "netsplit", "netsplit", ALL_SEEDS),
+            ("/top/crates/kit", "netsplit-kit", "kit", ALL_SEEDS),
+        ] {
+            let binary = announced(folder, &format!("{package}@0.1.7"), target, true).unwrap();
+            let variable = |depth| binary.seeds_variable(&tree, &Scope { depth, turn: turn.clone() });
+            assert_eq!([Depth::Strict, Depth::Brief].map(variable), [Some(expect), None], "{package} {target}");
+        }
+    }
+
+    #[test]
+    fn a_failure_comes_with_the_command_that_repeats_it() {
+        let binary = announced("/top/lessons/paxos", "lesson-paxos@0.1.7", "lesson", true).unwrap();
+        assert_eq!(
+            binary.repeat_lines("test a::b ... FAILED <1.2s>\ntest c ... ok", Some(SAFETY_SEEDS)),
+            "To repeat: NETSPLIT_SAFETY=1 cargo test -p lesson-paxos -- --include-ignored --exact a::b\n"
+        );
     }
 
     #[test]

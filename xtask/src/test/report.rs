@@ -87,6 +87,8 @@ pub struct Report {
     without_tools: Vec<String>,
     /// The slowest end-to-end tests. That stage is the longest, and nothing runs beside it.
     slowest: Vec<String>,
+    /// Lines about the whole run, below the table of stages.
+    pub remarks: Vec<String>,
 }
 
 impl Report {
@@ -139,7 +141,8 @@ impl Report {
             (true, Some(_)) => line += &format!("  {ONLY_WARNINGS}"),
             (false, _) => {}
         }
-        for (word, tests) in [("FAILED", outcome.named.failed), ("flaky ", outcome.named.flaky)] {
+        let TestNames { failed, flaky, commands } = outcome.named;
+        for (word, tests) in [("FAILED", failed), ("flaky ", flaky), ("repeat", commands)] {
             let lines = tests.iter().map(|test| format!("{word}  {name}: {test}"));
             self.findings.extend(lines);
         }
@@ -153,6 +156,9 @@ impl Report {
     /// The table of stages with their times, the slowest tests, what was left out, what failed, and the closing line.
     pub fn summary(&self, took: Duration, left_out: &[String]) -> String {
         let mut text = format!("\n{}\n{} s in all\n\n", self.lines.join("\n"), took.as_secs());
+        if !self.remarks.is_empty() {
+            text += &format!("{}\n\n", self.remarks.join("\n"));
+        }
         if !self.slowest.is_empty() {
             text += &format!("The slowest end-to-end tests:\n{}\n\n", self.slowest.join("\n"));
         }
@@ -200,6 +206,7 @@ mod tests {
     fn all_goes_on_except_into_stages_that_need_the_failed_one_and_names_every_failure() {
         let mut failed = StageResult::from(Err("tests failed".to_owned()));
         failed.named.failed.push("a::b".into());
+        failed.named.commands.push("cargo test a::b".into());
         let mut flaky = passed(2);
         flaky.named.flaky.push("story: raft".into());
         let mut report = Report::new(Depth::Strict);
@@ -209,8 +216,8 @@ mod tests {
         report.stage("later", &["tests"], || passed(100));
         let summary = report.summary(Duration::ZERO, &[]);
         assert!(summary.contains("not run: it needs `tests`"), "{summary}");
-        let end = "FAILED  tests: tests failed\nFAILED  tests: a::b\nFAILED  build: too large\n\
-            flaky   end to end: story: raft\n\n2 passed, 2 failed";
+        let end = "FAILED  tests: tests failed\nFAILED  tests: a::b\nrepeat  tests: cargo test a::b\n\
+            FAILED  build: too large\nflaky   end to end: story: raft\n\n2 passed, 2 failed";
         assert!(summary.ends_with(end), "{summary}");
     }
 

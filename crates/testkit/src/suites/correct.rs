@@ -2,7 +2,7 @@
 
 use super::built::{params_for_lines, search_with_lines};
 use crate::Tested;
-use crate::seeds::{all_hold, runs};
+use crate::seeds::{all_hold, safety_runs};
 use kit::Setting;
 use kit::entry::Entry;
 use kit::session::{BUILT_RUNS, Built, HuntEnd, Params, RULE, VARIANT, rules};
@@ -45,7 +45,7 @@ pub fn holds_in(entry: &Entry, settings: &[Setting], full: u64) {
 /// For each rule that learners build from lines, asserts that the page's failure search finds nothing with the right
 /// lines. Those always give the correct protocol, so each setting is searched only once.
 fn right_lines_hold(entry: &Entry) {
-    let runs = runs(BUILT_RUNS.into()).try_into().expect("thousands");
+    let runs = safety_runs(BUILT_RUNS.into()).try_into().expect("thousands");
     let mut covered = Vec::new();
     for rule in rules(entry.params) {
         let chosen = rule.needed();
