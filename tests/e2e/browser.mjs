@@ -78,9 +78,9 @@ const USUAL = {
   touch: false,
   calm: false,
   scripts: true,
-  // Lets the test fast-forward time: see clock.mjs.
-  clock: false,
-  // Plays at the browser's own frame rate, for those who look at frames: see `fewerFrames`.
+  // Lets a run play by itself. Otherwise it moves only when the test fast-forwards it: see clock.mjs.
+  realTime: true,
+  // Plays in real time at the browser's own frame rate, for those who look at frames: see `fewerFrames`.
   smooth: false,
   base: null,
   before: null,
@@ -122,7 +122,7 @@ export class Visits {
     if (!wish.serviceWorker) await context.addInitScript(withoutServiceWorker);
     await page.addInitScript(countPending);
     if (!wish.smooth) await page.addInitScript(fewerFrames);
-    if (wish.clock) await page.addInitScript(installClock);
+    if (!wish.smooth) await page.addInitScript(installClock, { isHeld: !wish.realTime });
     if (wish.before) await page.addInitScript(wish.before);
     await wish.watched?.(page);
     await page.goto((wish.base ?? this.address) + wish.path);

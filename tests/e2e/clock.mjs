@@ -29,8 +29,11 @@ export function countPending() {
   pending.nextTask = () => new Promise((resume) => setTimeout(resume));
 }
 
-/** Installs `fastForward` and `settled` in the page, which needs `countPending`. Time passes as usual between its calls. */
-export function installClock() {
+/**
+ * Installs `fastForward` and `settled` in the page, which needs `countPending`. Time passes as usual between its calls,
+ * but with `isHeld` the app gets no frame, so a run stands still and costs nothing.
+ */
+export function installClock({ isHeld } = {}) {
   /** The longest frame that the app counts in full: `FRAME_MS_MAX` in src/ui/model/pace.rs. */
   const FRAME_MS = 50;
   const FRAMES_PER_TASK = 100;
@@ -39,7 +42,8 @@ export function installClock() {
   const frames = new Map();
   const timers = new Map();
   let skipped_ms = 0;
-  let isHeld = false;
+  /** Whether each callback is the app's. The frames of the editor, of Playwright and of a test are never held. */
+  const isOfApp = new WeakMap();
 
   const fire = (pending, id, ...values) => {
     const entry = pending.get(id);
@@ -49,13 +53,14 @@ export function installClock() {
   const frameTime = () => performance.now() + skipped_ms;
   Date.now = () => now() + skipped_ms;
   globalThis.requestAnimationFrame = (callback) => {
-    const id = requestAnimationFrame(() => isHeld || fire(frames, id, frameTime()));
+    if (!isOfApp.has(callback)) isOfApp.set(callback, new Error().stack.includes('wasm-function'));
+    const id = requestAnimationFrame(() => (isHeld && isOfApp.get(callback)) || fire(frames, id, frameTime()));
     frames.set(id, { callback });
     return id;
   };
-  globalThis.setTimeout = (callback, ms = 0) => {
+  globalThis.setTimeout = (callback, ms = 0, ...values) => {
     const id = setTimeout(() => fire(timers, id), ms);
-    timers.set(id, { callback, ms, due: Date.now() + ms });
+    timers.set(id, { callback: () => callback(...values), ms, due: Date.now() + ms });
     return id;
   };
   globalThis.cancelAnimationFrame = (id) => (frames.delete(id), cancelAnimationFrame(id));

@@ -4,6 +4,7 @@
 
 import { join } from 'node:path';
 import { LAPTOP, Visits, launch } from './browser.mjs';
+import { installClock } from './clock.mjs';
 import { LESSONS } from './lessons.mjs';
 import { serve } from './server.mjs';
 
@@ -24,7 +25,7 @@ const site = await serve(process.env.NETSPLIT_DIST ?? join(import.meta.dirname, 
 const browser = await launch();
 const rows = {};
 for (const id of process.argv.length > 2 ? process.argv.slice(2) : LESSONS.map(({ id }) => id)) {
-  const lesson = await new Visits(browser, site.address).visit({ ...LAPTOP, path: `#/lesson/${id}`, smooth: true, clock: true });
+  const lesson = await new Visits(browser, site.address).visit({ ...LAPTOP, path: `#/lesson/${id}`, smooth: true, before: installClock });
   await lesson.page.keyboard.press('l');
   await lesson.fastest();
   const isLate = (steps) => {

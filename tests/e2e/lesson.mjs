@@ -98,12 +98,12 @@ export class Lesson {
     return this.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   }
 
-  /** Fast-forwards by `ms`. The visit needs `clock`. */
+  /** Fast-forwards by `ms`. */
   skip(ms) {
     return this.page.evaluate((ms) => globalThis.fastForward(() => false, ms), ms);
   }
 
-  /** Fast-forwards until a CSS selector matches. The visit needs `clock`. */
+  /** Fast-forwards until a CSS selector matches. */
   async skipTo(selector, most_ms = SKIP_MS_MAX) {
     const skip = ([selector, ms]) => globalThis.fastForward(() => document.querySelector(selector), ms);
     if (!(await this.page.evaluate(skip, [selector, most_ms]))) throw new Error(`${selector} did not appear.`);
@@ -117,7 +117,7 @@ export class Lesson {
     return this.page.getAttribute('.story__step, .story__end, .hook', 'data-story');
   }
 
-  /** Presses Continue until the run stands at the card of this name. The visit needs `clock`. */
+  /** Presses Continue until the run stands at the card of this name. */
   async toCard(card) {
     for (let press = 0; press < 20; press++) {
       await this.page.locator('.story__onward').click();
