@@ -11,16 +11,6 @@ function slowClock() {
   Date.now = () => now() + (extra_ms += globalThis.slow ? 50 : 0);
 }
 
-/** Starts a search whose worker runs this script. */
-async function searchWith(visits, body) {
-  const watched = (page) => page.context().route(/lab\.js/, (route) => route.fulfill({ body, contentType: 'text/javascript' }));
-  const { page } = await visits.visit({ ...INSPECTING, watched, clock: true, expect: [/died/] });
-  await page.locator('#tab-checks').click();
-  await page.locator('[data-role=search-open]').click();
-  await page.locator('[data-role=search-go]').click();
-  return page;
-}
-
 export default {
   async 'a costly link can be stopped, and opens with its limits named'(visits) {
     const lesson = await visits.visit({ ...AT_START, before: slowClock });
@@ -37,13 +27,11 @@ export default {
     await page.locator('.notice', { hasText: 'has reached its limit' }).waitFor();
   },
 
-  async 'a link from the end of time opens, or says why not'(visits) {
-    const { page } = await visits.visit({ ...INSPECTING, path: END_OF_TIME });
-    await page.locator('.timeline, [role=alert]').first().waitFor();
-  },
+  async 'a link from the end of time opens or says why not, and the diagram cuts long messages to its window at the closest zoom'(visits) {
+    const lesson = await visits.visit({ ...INSPECTING, path: END_OF_TIME });
+    await lesson.page.locator('.timeline, [role=alert]').first().waitFor();
 
-  async 'the diagram cuts long messages to its window at the closest zoom'(visits) {
-    const lesson = await visits.visit({ ...INSPECTING, path: slowLinks() });
+    await lesson.follow(slowLinks());
     await lesson.tab('Space-time').click();
     const closer = lesson.page.locator('#panel-space-time').getByRole('button', { name: 'Zoom in' });
     for (let press = 0; press < 12; press++) await closer.dispatchEvent('click');
@@ -52,11 +40,20 @@ export default {
   },
 
   async 'a worker that throws or falls silent is reported'(visits) {
-    const thrown = await searchWith(visits, 'throw new Error("died")');
-    await thrown.getByText('stopped responding').waitFor();
-    const silent = await searchWith(visits, 'close()');
-    await silent.locator('[data-state=working]').waitFor();
-    await silent.evaluate(() => fastForward(() => false, 61_000, 1_000));
-    await silent.getByText('stopped responding').waitFor();
+    let body;
+    const watched = (page) => page.context().route(/lab\.js/, (route) => route.fulfill({ body, contentType: 'text/javascript' }));
+    const lesson = await visits.visit({ ...INSPECTING, watched, expect: [/died/] });
+    const { page } = lesson;
+    await page.locator('#tab-checks').click();
+    await page.locator('[data-role=search-open]').click();
+    body = 'throw new Error("died")';
+    await page.locator('[data-role=search-go]').click();
+    await page.getByText('stopped responding').waitFor();
+    body = 'close()';
+    await page.locator('[data-role=search-go]').click();
+    await page.locator('[data-state=working]').waitFor();
+    await page.getByText('stopped responding').waitFor({ state: 'detached' });
+    await page.evaluate(() => fastForward(() => false, 61_000, 1_000));
+    await page.getByText('stopped responding').waitFor();
   },
 };

@@ -25,9 +25,22 @@ function nineLongLogs() {
   return link.slice(link.indexOf('#'));
 }
 
+/** The table is one press away, and replaces the text under State. */
+async function isOnePressAway(lesson, address) {
+  const { page } = lesson;
+  await lesson.lookInside(false);
+  await lesson.follow(`#/lesson/${address}`);
+  await page.locator('[data-role=show-logs]').click();
+  assert.ok((await rows(lesson)).length > 1 && (await lesson.inView(LOGS)), address);
+  await lesson.lookInside();
+  await page.locator(`.state ${LOGS}`).waitFor();
+  if (address === 'raft') assert.match(await page.textContent(`.state ${LOGS}`), /nextIndex \d+ matchIndex \d+/);
+  assert.doesNotMatch(await page.innerText('.state'), /log\[\]/);
+}
+
 export default {
-  async 'it shows what was overwritten, takes pins, and goes back in time'(visits) {
-    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/raft?story=figure-8', clock: true, calm: true });
+  async 'it is one press away in three lessons; it shows what was overwritten, takes pins, and goes back in time'(visits) {
+    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/raft?story=figure-8', calm: true });
     const { page } = lesson;
     await lesson.unasked();
     await lesson.toCard('eight-lost');
@@ -44,20 +57,11 @@ export default {
     }
     await page.keyboard.press('PageUp');
     assert.deepEqual(await rows(lesson), ['x=1 x=2', 'x=1 x=2', 'x=1 x=2', 'x=1', 'x=1 y=3']);
+    for (const address of ['paxos?story=many-values', 'primary-backup', 'raft']) await isOnePressAway(lesson, address);
   },
 
-  async 'an audience sees all of nine logs of a thousand'(visits) {
-    const lesson = await visits.visit({ width: 1280, height: 720, path: nineLongLogs(), before: 'Element.prototype.requestFullscreen = async () => {};' });
-    const { page } = lesson;
-    await page.locator('[data-role=show-logs]').click();
-    await page.keyboard.press('p');
-    await page.locator('html.presenter').waitFor();
-    assert.equal((await rows(lesson)).length, 9);
-    for (const row of ['first', 'last']) assert.ok(await lesson.inView(`${LOGS} tbody tr:${row}-child`), row);
-  },
-
-  async 'a phone reaches any entry of nine logs of a thousand'(visits) {
-    const lesson = await visits.visit({ ...PHONE, path: nineLongLogs() });
+  async 'of nine logs of a thousand, a phone reaches any entry and an audience sees every row'(visits) {
+    const lesson = await visits.visit({ ...PHONE, path: nineLongLogs(), before: 'Element.prototype.requestFullscreen = async () => {};' });
     const { page } = lesson;
     await page.locator('[data-role=show-logs]').tap();
     const first = async () => Number(await page.locator(`${LOGS} thead th`).nth(1).textContent());
@@ -67,19 +71,12 @@ export default {
     await lesson.rendered();
     assert.equal(await first(), 500);
     assert.deepEqual(await findings(page, LOGS), []);
-  },
 
-  async 'it is one press away, and replaces the text under State'(visits) {
-    const lesson = await visits.visit(LAPTOP);
-    const { page } = lesson;
-    for (const address of ['raft', 'paxos?story=many-values', 'primary-backup']) {
-      await lesson.revisit(`#/lesson/${address}`);
-      await page.locator('[data-role=show-logs]').click();
-      assert.ok((await rows(lesson)).length > 1 && (await lesson.inView(LOGS)), address);
-      await lesson.lookInside();
-      await page.locator(`.state ${LOGS}`).waitFor();
-      if (address === 'raft') assert.match(await page.textContent(`.state ${LOGS}`), /nextIndex \d+ matchIndex \d+/);
-      assert.doesNotMatch(await page.innerText('.state'), /log\[\]/);
-    }
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await page.locator(`${LOGS} input`).blur();
+    await page.keyboard.press('p');
+    await page.locator('html.presenter').waitFor();
+    assert.equal((await rows(lesson)).length, 9);
+    for (const row of ['first', 'last']) assert.ok(await lesson.inView(`${LOGS} tbody tr:${row}-child`), row);
   },
 };

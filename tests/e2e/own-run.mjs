@@ -10,10 +10,9 @@ const LINE = '.account__line';
 
 export default {
   async 'a phone lists the messages, tabulates the nodes, and keeps the newest lines in sight'(visits) {
-    const lesson = await visits.visit({ ...PHONE, path: '#/lesson/raft?play=1', clock: true, calm: true });
+    const lesson = await visits.visit({ ...PHONE, path: '#/lesson/raft?play=1', calm: true });
     const { page } = lesson;
     await page.locator(TABLE).waitFor();
-    await page.evaluate(() => globalThis.holdFrames());
     const box = () => page.locator('.in-flight').boundingBox();
     const before = await box();
     for (const name of ['S2', 'S1']) {

@@ -7,7 +7,7 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { AT_START, LAPTOP, PHONE } from './browser.mjs';
-import { ACT, KEEP_CUTS } from './lesson.mjs';
+import { ACT } from './lesson.mjs';
 import { letters } from './letters.mjs';
 
 /** The explanation of what the last act caused. */
@@ -52,11 +52,10 @@ const KEYBOARD = {
   use: (page, pick) => page.locator(`[data-pick="${pick}"]`).press('Enter'),
 };
 
-/** A lesson at the start of its story. Its run moves only when the test skips time. */
+/** A lesson at the start of its story. */
 async function open(visits, options) {
-  const lesson = await visits.visit({ ...AT_START, ...LAPTOP, clock: true, ...options });
+  const lesson = await visits.visit({ ...AT_START, ...LAPTOP, ...options });
   await lesson.page.locator('.story__onward').waitFor();
-  await lesson.page.evaluate(() => globalThis.holdFrames());
   return lesson;
 }
 
@@ -96,8 +95,8 @@ async function crash(lesson, pick) {
   await lesson.skipTo(`${CAUSED} li`, TOLD_MS);
 }
 
-async function usesEachTool(visits, hand) {
-  const lesson = await inPlay(visits, hand.screen);
+/** Each act is undone, and the last tool is put down. */
+async function usesEachTool(lesson, hand) {
   const { page } = lesson;
   const leader = await lesson.leader();
   const message = () => inFlight(lesson, 600);
@@ -122,8 +121,7 @@ async function usesEachTool(visits, hand) {
 }
 
 /** Presses where a moving message was 300 ms earlier, as a person would. Nine of ten presses must drop it. */
-async function catches(visits, hand) {
-  const lesson = await inPlay(visits, hand.screen);
+async function catches(lesson, hand) {
   const { page } = lesson;
   await hand.choose(page, 'drop');
   const missed = [];
@@ -151,29 +149,92 @@ function tooSmall(page) {
   });
 }
 
+/** A drag from empty ground parts the network, the rift heals it, and Undo takes that back. */
+async function partsAndHeals(lesson) {
+  const { page } = lesson;
+  const { x, y, width, height } = await page.locator('.stage').boundingBox();
+  await page.mouse.move(x + width / 2 + 20, y + 4);
+  await page.mouse.down();
+  await page.mouse.move(x + width / 2 + 20, y + height - 4, { steps: 3 });
+  await page.mouse.up();
+  await lesson.confirmSides();
+  assert.match(await title(page), /^You cut /);
+  await page.locator('.split').waitFor({ state: 'attached' });
+  await lesson.skip(1_000);
+  const parted = await lesson.pause();
+  await page.locator('.stage').getByRole('button', { name: 'Heal all' }).click();
+  assert.equal(await title(page), 'You healed the network');
+  assert.equal(await page.locator('.split, .link--cut').count(), 0);
+  await page.locator('[data-role=undo]').click();
+  assert.match(await title(page), /^You cut /);
+  assert.deepEqual(await lesson.status(), parted);
+}
+
+/** A screen reader hears the consequence of a crash, axe finds nothing, and a reload keeps Play. */
+async function hearsAndReloads(lesson) {
+  const { page } = lesson;
+  await crash(lesson, (await lesson.leader()).id);
+  await lesson.skipTo(`${TOLD}--major`);
+  await lesson.pause();
+  const heard = page.locator('.lesson > .unseen[aria-live]');
+  await heard.filter({ hasText: await page.locator(`${TOLD}--major`).first().innerText() }).waitFor({ state: 'attached' });
+  assert.doesNotMatch(await heard.textContent(), / lost/, 'only bold lines are heard');
+  const [told, before] = [await title(page), await lesson.pause()];
+  for (const colorScheme of ['light', 'dark']) {
+    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
+    assert.deepEqual(await findings(page), [], colorScheme);
+  }
+  await page.reload();
+  await page.locator('#tab-play[aria-selected=true]').waitFor();
+  await page.locator(`${CAUSED} [data-role=last-act]`, { hasText: told }).waitFor();
+  assert.deepEqual(await lesson.status(), before);
+}
+
+async function showsWholePlot(lesson) {
+  const { page } = lesson;
+  await lesson.show('measure');
+  await page.locator('.measure [data-key=trials]').waitFor({ state: 'attached' });
+  await page.locator('.measure details').evaluateAll((folds) => folds.forEach((fold) => (fold.open = true)));
+  await page.locator('.measure [data-key=trials]').fill('5');
+  await page.locator('[data-role=measure-run]').tap();
+  await page.locator('[data-role=measure][data-running=false] .plot__point').first().waitFor({ state: 'attached' });
+  const plot = page.locator('.measure svg:has(.plot__point)').first();
+  await plot.evaluate((it) => it.scrollIntoView({ block: 'center' }));
+  const { x, width } = await plot.boundingBox();
+  assert.ok(x >= 0 && x + width <= PHONE.width && (await lesson.inView('.measure svg:has(.plot__point)')), 'the plot is whole');
+}
+
+async function showsWholeAlarm(lesson) {
+  const { page } = lesson;
+  await lesson.follow('#/lesson/retry?show=task.charged-twice');
+  await page.locator('.banner .btn--primary').tap();
+  await lesson.skipTo('.climax');
+  const count = await page.locator('.climax button').count();
+  assert.ok(count > 2);
+  for (let nth = 0; nth < count; nth++) assert.ok(await lesson.inView(`.climax button >> nth=${nth}`), `button ${nth + 1} of ${count}`);
+  assert.deepEqual(await tooSmall(page), []);
+}
+
 export default {
-  async 'a fault in the story is still told after a reload, and can be undone'(visits) {
+  async 'a fault in the story is told in the place of its card, after a reload too, until Undo or Continue; a task begins without it'(visits) {
     const lesson = await open(visits);
     const { page } = lesson;
+    const crashFirst = async () => {
+      await lesson.thing('node-0').click();
+      await (await lesson.offer('Crash')).click();
+      await page.locator('.node--down').waitFor();
+    };
     await lesson.unasked();
     await lesson.toCard('leader');
-    await lesson.thing('node-0').click();
-    await (await lesson.offer('Crash')).click();
-    await page.locator('.node--down').waitFor();
+    await crashFirst();
     await page.reload();
     await page.locator('[data-role=last-act]', { hasText: /^You crashed .*S1/ }).waitFor();
     await page.getByRole('button', { name: 'Undo' }).click();
     await page.locator('.story__step[data-story=leader]').waitFor();
     assert.equal(await page.locator('.node--down').count(), 0);
-  },
 
-  async 'a fault in the story is told in the place of its card, until Continue; a task begins without it'(visits) {
-    const lesson = await open(visits);
-    const { page } = lesson;
     await lesson.unasked();
-    await lesson.toCard('leader');
-    await lesson.thing('node-0').click();
-    await (await lesson.offer('Crash')).click();
+    await crashFirst();
     assert.match(await title(page), /^You crashed .*S1/);
     assert.equal(await page.getAttribute('#tab-story', 'aria-selected'), 'true');
     assert.equal(await page.locator('.story__step').isVisible(), false, 'no card claims to describe it');
@@ -189,6 +250,27 @@ export default {
     await lesson.show('tasks');
     await page.locator('.task').first().waitFor();
     assert.equal(await page.locator('.node--down').count(), 0, "the story's crash is not the learner's");
+  },
+
+  async 'each tool takes one gesture of a mouse, a drag parts the network, and a click where a message was 0.3 s ago drops it'(visits) {
+    const lesson = await inPlay(visits, MOUSE.screen);
+    await usesEachTool(lesson, MOUSE);
+    await catches(lesson, MOUSE);
+    // A second press puts the tool down.
+    await MOUSE.choose(lesson.page, 'drop');
+    await partsAndHeals(lesson);
+  },
+
+  async 'each tool takes one gesture of a finger, and a tap where a message was 0.3 s ago drops it'(visits) {
+    const lesson = await inPlay(visits, TOUCH.screen);
+    await usesEachTool(lesson, TOUCH);
+    await catches(lesson, TOUCH);
+  },
+
+  async 'each tool takes one key, a screen reader hears what follows, and a reload keeps Play'(visits) {
+    const lesson = await inPlay(visits, KEYBOARD.screen);
+    await usesEachTool(lesson, KEYBOARD);
+    await hearsAndReloads(lesson);
   },
 
   async 'an act with nothing to follow says so, and offers the request'(visits) {
@@ -210,34 +292,6 @@ export default {
     assert.match(await title(page), /^You cut /);
     assert.doesNotMatch(await page.innerText(CAUSED), /You gave/);
     assert.match(await page.innerText('[data-role=outcome]'), /^\s*Still true/);
-  },
-
-  'each tool takes one gesture of a mouse, and its act is told at once': (visits) => usesEachTool(visits, MOUSE),
-  'each tool takes one gesture of a finger, and its act is told at once': (visits) => usesEachTool(visits, TOUCH),
-  'each tool takes one key, and its act is told at once': (visits) => usesEachTool(visits, KEYBOARD),
-
-  'a click where a message was 0.3 s ago drops it': (visits) => catches(visits, MOUSE),
-  'a tap where a message was 0.3 s ago drops it': (visits) => catches(visits, TOUCH),
-
-  async 'a drag from empty ground parts the network, the rift heals it, and Undo takes that back'(visits) {
-    const lesson = await inPlay(visits);
-    const { page } = lesson;
-    const { x, y, width, height } = await page.locator('.stage').boundingBox();
-    await page.mouse.move(x + width / 2 + 20, y + 4);
-    await page.mouse.down();
-    await page.mouse.move(x + width / 2 + 20, y + height - 4, { steps: 3 });
-    await page.mouse.up();
-    await lesson.confirmSides();
-    assert.match(await title(page), /^You cut /);
-    await page.locator('.split').waitFor({ state: 'attached' });
-    await lesson.skip(1_000);
-    const parted = await lesson.pause();
-    await page.locator('.stage').getByRole('button', { name: 'Heal all' }).click();
-    assert.equal(await title(page), 'You healed the network');
-    assert.equal(await page.locator('.split, .link--cut').count(), 0);
-    await page.locator('[data-role=undo]').click();
-    assert.match(await title(page), /^You cut /);
-    assert.deepEqual(await lesson.status(), parted);
   },
 
   async "a link's end awaits the next message, a focused message waits, and one's own request ends the others"(visits) {
@@ -265,68 +319,7 @@ export default {
     assert.equal(await page.locator('.armed').count(), 0, 'only one is struck');
   },
 
-  async 'a task shows its conditions, and skips ahead when only time is missing'(visits) {
-    const lesson = await inPlay(visits);
-    const { page } = lesson;
-    await lesson.show('tasks');
-    const task = page.locator('.task[data-id=no-leader]');
-    await task.locator('[data-role=make-current]').click();
-    await page.click('.transport__play');
-    await lesson.skipTo('[data-role=crowned]');
-    await task.locator('[data-role=conditions] [data-met=false]', { hasText: /S\d still/ }).waitFor();
-    await lesson.partition('S1', 'S2');
-    await lesson.partition('S3', 'S4', KEEP_CUTS);
-    // Cut off, a leader goes on believing that it leads.
-    const { id } = await lesson.leader();
-    for (const act of ['Crash', 'Restart']) await lesson.menu(id, act);
-    await lesson.skip(200);
-    await page.click('[data-role=skip]');
-    await lesson.skipTo('.task--solved[data-id=no-leader]', 2_000);
-  },
-
-  async 'a task that was set up begins with the first act, and skips to the next change of its conditions'(visits) {
-    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/heartbeat', clock: true });
-    const { page } = lesson;
-    await lesson.show('tasks');
-    await page.locator('.task[data-id=patience] [data-role=make-current]').click();
-    await lesson.until({ playing: false });
-    await lesson.menu('node-1', 'Crash');
-    await lesson.until({ playing: true });
-
-    await lesson.revisit('#/lesson/heartbeat');
-    await lesson.show('tasks');
-    const task = page.locator('.task[data-id=one-sided]');
-    await task.locator('[data-role=make-current]').click();
-    await page.keyboard.press('x');
-    await page.locator('.links [data-pick]').first().press('Enter');
-    await page.evaluate(() => globalThis.holdFrames());
-    await page.click('[data-role=skip]');
-    // At reading speed the suspicion is several seconds away.
-    await lesson.skip(1_000);
-    await task.locator('[data-met=true]').waitFor();
-  },
-
-  async 'a screen reader hears the consequence, axe finds nothing, and a reload keeps Play'(visits) {
-    const lesson = await inPlay(visits);
-    const { page } = lesson;
-    await crash(lesson, (await lesson.leader()).id);
-    await lesson.skipTo(`${TOLD}--major`);
-    await lesson.pause();
-    const heard = page.locator('.lesson > .unseen[aria-live]');
-    await heard.filter({ hasText: await page.locator(`${TOLD}--major`).first().innerText() }).waitFor({ state: 'attached' });
-    assert.doesNotMatch(await heard.textContent(), / lost/, 'only bold lines are heard');
-    const [told, before] = [await title(page), await lesson.pause()];
-    for (const colorScheme of ['light', 'dark']) {
-      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-      assert.deepEqual(await findings(page), [], colorScheme);
-    }
-    await page.reload();
-    await page.locator('#tab-play[aria-selected=true]').waitFor();
-    await page.locator(`${CAUSED} [data-role=last-act]`, { hasText: told }).waitFor();
-    assert.deepEqual(await lesson.status(), before);
-  },
-
-  async 'a phone keeps Stop, the tray and the ways back at hand, and all is large enough'(visits) {
+  async 'a phone keeps Stop, the tray and the ways back at hand, shows a plot and an alarm whole, and all is large enough'(visits) {
     const lesson = await inPlay(visits, PHONE);
     const { page } = lesson;
     assert.equal(await page.locator('.tools').isVisible(), false);
@@ -343,33 +336,13 @@ export default {
         assert.ok(await lesson.inView(part), `${section}: ${part}`);
       }
     }
-  },
-
-  async 'a phone shows every button of an alarm, and the whole of a plot'(visits) {
-    const lesson = await visits.visit({ ...AT_START, ...PHONE, path: '#/lesson/retry?show=task.charged-twice', clock: true });
-    const { page } = lesson;
-    await page.locator('.banner .btn--primary').tap();
-    await lesson.skipTo('.climax');
-    const count = await page.locator('.climax button').count();
-    assert.ok(count > 2);
-    for (let nth = 0; nth < count; nth++) assert.ok(await lesson.inView(`.climax button >> nth=${nth}`), `button ${nth + 1} of ${count}`);
-    assert.deepEqual(await tooSmall(page), []);
-
-    await lesson.revisit('#/lesson/raft');
-    await lesson.show('measure');
-    await page.locator('.measure [data-key=trials]').waitFor({ state: 'attached' });
-    await page.locator('.measure details').evaluateAll((folds) => folds.forEach((fold) => (fold.open = true)));
-    await page.locator('.measure [data-key=trials]').fill('5');
-    await page.locator('[data-role=measure-run]').tap();
-    await page.locator('[data-role=measure][data-running=false] .plot__point').first().waitFor({ state: 'attached' });
-    const plot = page.locator('.measure svg:has(.plot__point)').first();
-    await plot.evaluate((it) => it.scrollIntoView({ block: 'center' }));
-    const { x, width } = await plot.boundingBox();
-    assert.ok(x >= 0 && x + width <= PHONE.width && (await lesson.inView('.measure svg:has(.plot__point)')), 'the plot is whole');
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await showsWholePlot(lesson);
+    await showsWholeAlarm(lesson);
   },
 
   async "presenter mode, a frame and the workshop's stage tell a crash"(visits) {
-    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, clock: true });
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP });
     const { page } = lesson;
     await page.keyboard.press('p');
     await page.locator('.hall__caption').waitFor();

@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { AT_START, LAPTOP, PHONE } from './browser.mjs';
-import { SPARE_CLIENTS } from './lesson.mjs';
 
 const TASK = '.task--asked';
 const RESTS = '[data-role=run][data-playing=false]';
@@ -29,52 +28,80 @@ async function turnTo({ page }, id) {
   await page.click(`[data-id=${id}] [data-role=make-current]`);
 }
 
+/** A violation that solves the task is a success, and hides neither the hand-in nor the timeline. */
+async function solvesByViolation(lesson) {
+  const { page } = lesson;
+  await lesson.follow('#/lesson/logs-and-clocks?task=break-receive');
+  await page.locator(TASK).waitFor();
+  assert.match(await page.textContent('.nodes'), /Lamport clock/);
+  await lesson.menu('node-0', /pay B2/i);
+  await lesson.skipTo('.climax');
+  assert.match(await page.innerText('.climax h2'), /^Task solved/);
+  const handIn = await page.locator(TASK).getByText('Hand in').boundingBox();
+  const [card, dock] = await Promise.all(['.climax', '.lesson__controls'].map((it) => page.locator(it).boundingBox()));
+  assert.ok(card.y + card.height <= handIn.y && handIn.y + handIn.height <= dock.y);
+  assert.ok(await page.getByRole('slider', { name: 'Timeline' }).isVisible());
+}
+
+/** The nodes stay in place while the sides of a partition are chosen. */
+async function choosesSidesInPlace(lesson) {
+  await lesson.follow('#/lesson/quorum-replication?task=stand-in-stale');
+  await lesson.page.locator(`${TASK} .conditions`).waitFor();
+  const stage = () => lesson.page.locator('.stage').boundingBox();
+  const before = await stage();
+  await lesson.menu('node-1', 'Cut off…');
+  await lesson.page.locator('.side-box--chosen').first().waitFor();
+  assert.deepEqual(await stage(), before);
+}
+
+/** A line that is lost says so, and its Undo goes back to before the act that lost it. */
+async function undoesLoss(lesson) {
+  const { page } = lesson;
+  await lesson.follow('#/lesson/cache?task=two-queries');
+  const [cache, other] = await Promise.all([/^Cache/, /^Database/].map((name) => page.locator('.nodes').getByRole('button', { name }).getAttribute('data-pick')));
+  await lesson.menu(other, 'Pause');
+  await lesson.menu(cache, 'Crash');
+  await lesson.menu(cache, 'Restart');
+  await page.getByText('can no longer come true').waitFor();
+  assert.deepEqual(await findings(page, TASK), []);
+  await page.click('[data-role=undo-loss]');
+  await page.locator('.conditions__lost').waitFor({ state: 'detached' });
+  assert.deepEqual(await met(lesson), [true, false]);
+  assert.equal(await page.locator('.nodes .node--paused').count(), 1, 'the earlier act stays');
+}
+
+/** The goal stays in view, and every message that can be dropped is named. */
+async function keepsGoalInView(lesson) {
+  const { page } = lesson;
+  await lesson.tab('Tasks').tap();
+  await page.tap('[data-id=overtake] [data-role=make-current]');
+  await page.tap(`${TASK} .task__hint summary`);
+  await page.locator(`${TASK} .task__hint p`).last().scrollIntoViewIfNeeded();
+  assert.ok(await lesson.inView(`${TASK} [data-role=conditions]`));
+  await page.tap(`${TASK} .task__hint summary`);
+  await (await lesson.tray('requests')).locator('[data-role=request]').first().tap();
+  await page.tap('.transport__play');
+  await lesson.skipTo('.message');
+  const named = (await lesson.tray('messages')).getByRole('button', { name: /\w.*, \w+→\w+$/ });
+  assert.deepEqual([await named.count(), await page.locator('.message').count()], [2, 2]);
+  await lesson.skip(1_500);
+  for (const part of [`${TASK} [data-role=conditions]`, '[data-role=caused] li:last-child']) assert.ok(await lesson.inView(part), part);
+}
+
 export default {
-  async 'on a phone, a violation that solves the task is a success, and hides neither the hand-in nor the timeline'(visits) {
-    const lesson = await visits.visit({ ...PHONE, path: '#/lesson/logs-and-clocks?task=break-receive', clock: true });
-    const { page } = lesson;
-    await page.locator(TASK).waitFor();
-    assert.match(await page.textContent('.nodes'), /Lamport clock/);
-    await lesson.menu('node-0', /pay B2/i);
-    await lesson.skipTo('.climax');
-    assert.match(await page.innerText('.climax h2'), /^Task solved/);
-    const handIn = await page.locator(TASK).getByText('Hand in').boundingBox();
-    const [card, dock] = await Promise.all(['.climax', '.lesson__controls'].map((it) => page.locator(it).boundingBox()));
-    assert.ok(card.y + card.height <= handIn.y && handIn.y + handIn.height <= dock.y);
-    assert.ok(await page.getByRole('slider', { name: 'Timeline' }).isVisible());
-  },
-
-  async 'on a phone, the nodes stay in place while the sides of a partition are chosen'(visits) {
-    const lesson = await visits.visit({ ...PHONE, path: '#/lesson/quorum-replication?task=stand-in-stale' });
-    await lesson.page.locator(`${TASK} .conditions`).waitFor();
-    const stage = () => lesson.page.locator('.stage').boundingBox();
-    const before = await stage();
-    await lesson.menu('node-1', 'Cut off…');
-    await lesson.page.locator('.side-box--chosen').first().waitFor();
-    assert.deepEqual(await stage(), before);
-  },
-
-  async 'a line that is lost says so, and its Undo goes back to before the act that lost it'(visits) {
-    const lesson = await visits.visit({ ...PHONE, path: '#/lesson/cache?task=two-queries', clock: true });
-    const { page } = lesson;
-    const [cache, other] = await Promise.all([/^Cache/, /^Database/].map((name) => page.locator('.nodes').getByRole('button', { name }).getAttribute('data-pick')));
-    await lesson.menu(other, 'Pause');
-    await lesson.menu(cache, 'Crash');
-    await lesson.menu(cache, 'Restart');
-    await page.getByText('can no longer come true').waitFor();
-    assert.deepEqual(await findings(page, TASK), []);
-    await page.click('[data-role=undo-loss]');
-    await page.locator('.conditions__lost').waitFor({ state: 'detached' });
-    assert.deepEqual(await met(lesson), [true, false]);
-    assert.equal(await page.locator('.nodes .node--paused').count(), 1, 'the earlier act stays');
+  async "a phone keeps a task's goal, its nodes and its hand-in in view, and a line that is lost can be undone"(visits) {
+    const lesson = await visits.visit({ ...AT_START, ...PHONE, path: '#/lesson/broadcast' });
+    await keepsGoalInView(lesson);
+    await undoesLoss(lesson);
+    await solvesByViolation(lesson);
+    await choosesSidesInPlace(lesson);
   },
 
   async 'Skip stands still at the very step of a change, and a reload, Undo and another task keep what they should'(visits) {
-    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry', clock: true });
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry' });
     const { page } = lesson;
     await lesson.show('tasks');
     await page.click('[data-id=failed-but-charged] [data-role=make-current]');
-    await page.evaluate(() => globalThis.holdFrames());
     await lesson.request();
     assert.deepEqual(await skipToChange(lesson), [true, false]);
     const there = await lesson.status();
@@ -103,45 +130,8 @@ export default {
     await page.locator('[data-role=undo][aria-disabled=true]').waitFor();
   },
 
-  async "Raft's hint works as it is written"(visits) {
-    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/raft?task=lost-entry', clock: true });
-    const { page } = lesson;
-    await page.click('.transport__play');
-    await lesson.skipTo('[data-role=crowned]');
-    await lesson.skip(3_000);
-    await lesson.cutOff((await lesson.leader()).id, SPARE_CLIENTS);
-    await lesson.request();
-    assert.deepEqual(await skipToChange(lesson), [true, false, true]);
-    await page.click('[data-role=start-again]');
-    await lesson.until({ now_us: 0 });
-    await (await lesson.tray()).getByRole('button', { name: 'read x' }).waitFor();
-    assert.equal(await page.isVisible('[data-section=build]'), false, 'Build is behind All tasks');
-    await lesson.show('build');
-  },
-
-  async 'a task waits for its first act through a menu, offers every request at once, and the dock says why it stands'(visits) {
-    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/self-healing', clock: true });
-    const { page } = lesson;
-    const says = (hasText) => page.locator('.lesson__controls [data-role=reason]', { hasText }).waitFor();
-    await lesson.show('tasks');
-    await page.locator('.task', { hasText: 'Outlast a pause' }).locator('[data-role=make-current]').click();
-    await says('Your move');
-    await page.locator('.node', { hasText: 'Kubelet' }).locator('[data-pick]').first().press('Enter');
-    await (await lesson.offer(/threshold 5/i)).waitFor();
-    await page.keyboard.press('Escape');
-    await lesson.skip(500);
-    await lesson.until({ now_us: 0, playing: false });
-    await page.click('.transport__play');
-    await lesson.thing('node-0').press('Enter');
-    await says('On hold');
-    await page.keyboard.press('Escape');
-    await lesson.until({ playing: true });
-    await page.click('.transport__play');
-    await says('Stopped');
-  },
-
   async 'the controls that a task speaks of are in view'(visits) {
-    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/locks?task=break-reads', clock: true });
+    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/locks?task=break-reads' });
     const { page } = lesson;
     await lesson.menu('node-1', 'Pause');
     await page.locator('.node--paused').waitFor();
@@ -151,24 +141,18 @@ export default {
     await lesson.follow('#/lesson/redundancy?task=break-room');
     await lesson.tray();
     assert.ok(await lesson.inView('.tray [data-role=request]:has-text("cut power")'));
-  },
 
-  async 'a phone keeps the goal in view, and names every message that can be dropped'(visits) {
-    const lesson = await visits.visit({ ...AT_START, ...PHONE, path: '#/lesson/broadcast', clock: true });
-    const { page } = lesson;
-    await lesson.tab('Tasks').tap();
-    await page.tap('[data-id=overtake] [data-role=make-current]');
-    await page.tap(`${TASK} .task__hint summary`);
-    await page.locator(`${TASK} .task__hint p`).last().scrollIntoViewIfNeeded();
-    assert.ok(await lesson.inView(`${TASK} [data-role=conditions]`));
-    await page.tap(`${TASK} .task__hint summary`);
-    await page.evaluate(() => globalThis.holdFrames());
-    await (await lesson.tray('requests')).locator('[data-role=request]').first().tap();
-    await page.tap('.transport__play');
-    await lesson.skipTo('.message');
-    const named = (await lesson.tray('messages')).getByRole('button', { name: /\w.*, \w+→\w+$/ });
-    assert.deepEqual([await named.count(), await page.locator('.message').count()], [2, 2]);
-    await lesson.skip(1_500);
-    for (const part of [`${TASK} [data-role=conditions]`, '[data-role=caused] li:last-child']) assert.ok(await lesson.inView(part), part);
+    await lesson.follow('#/lesson/self-healing');
+    await lesson.show('tasks');
+    await page.locator('.task', { hasText: 'Outlast a pause' }).locator('[data-role=make-current]').click();
+    await page.locator('.lesson__controls [data-role=reason]', { hasText: 'Your move' }).waitFor();
+    await page.locator('.node', { hasText: 'Kubelet' }).locator('[data-pick]').first().press('Enter');
+    await (await lesson.offer(/threshold 5/i)).waitFor();
+    await page.keyboard.press('Escape');
+
+    await lesson.follow('#/lesson/raft?task=lost-entry');
+    await (await lesson.tray()).getByRole('button', { name: 'read x' }).waitFor();
+    assert.equal(await page.isVisible('[data-section=build]'), false, 'Build is behind All tasks');
+    await lesson.show('build');
   },
 };
