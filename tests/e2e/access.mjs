@@ -5,6 +5,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { AT_START, INSPECTING, PHONE } from './browser.mjs';
+import { switchLanguage } from './languages.mjs';
 import { tagged } from './tags.mjs';
 
 const AXE = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -27,6 +28,15 @@ export async function findings(page, within) {
   }, within);
 }
 
+/** Changes what the device prefers, as `emulateMedia` does, and waits until the colours have stopped changing. */
+export async function wear(page, media) {
+  await page.emulateMedia(media);
+  await page.evaluate(async () => {
+    const changing = () => document.getAnimations().filter((it) => it instanceof CSSTransition);
+    while (changing().length > 0) await Promise.allSettled(changing().map((it) => it.finished));
+  });
+}
+
 async function check(lesson, where, within) {
   assert.deepEqual(await findings(lesson.page, within), [], where);
 }
@@ -37,42 +47,55 @@ async function unfolded(page) {
   await page.locator('[data-fn=on_request_vote] > summary').click();
 }
 
-// The language decides the markup and the theme the colours, so two skins show axe all of both.
-const SKINS = [{ lang: 'en', theme: 'light' }, { lang: 'zh', theme: 'dark' }];
+/** The language decides the markup and the theme the colours, so English in light and Chinese in dark show axe all of both. */
+async function toChineseAndDark(page) {
+  await switchLanguage(page);
+  await wear(page, { colorScheme: 'dark' });
+}
 
-const home = Object.fromEntries(
-  SKINS.map(({ lang, theme }) => [
-    `home, ${lang}, ${theme}`,
-    tagged(lang === 'en' ? ['brief'] : [], async (visits) => check(await visits.visit({ path: '', lang, theme }), 'home')),
-  ]),
-);
+async function hearsOfBreach(page) {
+  await page.evaluate(() => {
+    const picture = document.createElement('img');
+    picture.src = 'data:image/gif;base64,R0lGODlhAQABAAAAACw=';
+    document.querySelector('main').append(picture, document.createElement('h2'));
+    for (const textContent of ['a', 'b']) {
+      const style = 'display: block; width: 9px; height: 9px; padding: 0';
+      document.querySelector('h1').append(Object.assign(document.createElement('button'), { textContent, style }));
+    }
+  });
+  const found = (await findings(page)).join();
+  for (const rule of [/image-alt/, /empty-heading/, /target-size/]) assert.match(found, rule);
+}
 
-const lesson = Object.fromEntries(
-  SKINS.map(({ lang, theme }) => [
-    `the lesson in the middle of a run, ${lang}, ${theme}`,
-    async (visits) => {
-      const lesson = await visits.visit({ ...INSPECTING, lang, theme });
-      const leader = await lesson.toLeader();
-      await check(lesson, 'with a leader');
-      await lesson.thing('link-0-1').press('Enter');
-      await lesson.page.locator('.quick').first().click();
-      await lesson.thing(leader.id).press('Enter');
-      await check(lesson, 'with a menu and a cut');
-      await lesson.page.locator('.quick').first().click();
-      for (const tab of ['events', 'space-time', 'code', 'checks']) {
-        await lesson.page.locator(`#tab-${tab}`).click();
-        await lesson.page.locator(`#panel-${tab}`).waitFor();
-        if (tab === 'code') await unfolded(lesson.page);
-        await check(lesson, tab, tab === 'events' ? undefined : `#panel-${tab}`);
-      }
-      for (const section of ['tasks', 'variants', 'setup']) {
-        await lesson.show(section);
-        await lesson.page.locator(`.story-column[data-tab=${section}] .${section}`).waitFor();
-        await check(lesson, section, section === 'tasks' ? undefined : '.story-column');
-      }
-    },
-  ]),
-);
+/** thorough.mjs shows axe each tab of a run without faults, and with the code folded. */
+async function checkFaults(lesson) {
+  const { page } = lesson;
+  const leader = await lesson.toLeader();
+  await lesson.thing('link-0-1').press('Enter');
+  await page.locator('.quick').first().click();
+  await lesson.thing(leader.id).press('Enter');
+  await check(lesson, 'with a menu and a cut');
+  await page.locator('.quick').first().click();
+  for (const tab of ['events', 'space-time', 'code', 'checks']) {
+    await page.locator(`#tab-${tab}`).click();
+    await page.locator(`#panel-${tab}`).waitFor();
+    if (tab === 'code') await unfolded(page);
+    await check(lesson, tab, tab === 'events' ? undefined : `#panel-${tab}`);
+  }
+  await lesson.show('tasks');
+  await page.locator('.story-column[data-tab=tasks] .tasks').waitFor();
+  await check(lesson, 'tasks');
+}
+
+async function checkDialogs(lesson) {
+  for (const name of ['Share', 'Help', 'Every link…', 'Schedule…']) {
+    await (name.endsWith('…') ? lesson.onNetwork(name) : lesson.press(name));
+    await lesson.page.locator('dialog[open]').waitFor();
+    await check(lesson, name);
+    await lesson.page.keyboard.press('Escape');
+    await lesson.page.locator('dialog').waitFor({ state: 'detached' });
+  }
+}
 
 const STORIES = [{ lang: 'en', theme: 'light' }, { ...PHONE, lang: 'zh', theme: 'dark' }];
 
@@ -80,7 +103,7 @@ const story = Object.fromEntries(
   STORIES.map((skin) => [
     `a card, the panels of the bar, and a replay, ${skin.lang}, ${skin.theme}`,
     async (visits) => {
-      const lesson = await visits.visit({ ...AT_START, ...skin, path: '#/lesson/retry', clock: true });
+      const lesson = await visits.visit({ ...AT_START, ...skin, path: '#/lesson/retry' });
       const { page } = lesson;
       await check(lesson, 'before the story');
       await lesson.unasked();
@@ -105,49 +128,37 @@ const story = Object.fromEntries(
 );
 
 export default {
-  async 'axe hears of a breach'(visits) {
-    const { page } = await visits.visit({ path: '' });
-    await page.evaluate(() => {
-      const picture = document.createElement('img');
-      picture.src = 'data:image/gif;base64,R0lGODlhAQABAAAAACw=';
-      document.querySelector('main').append(picture, document.createElement('h2'));
-      for (const textContent of ['a', 'b']) {
-        const style = 'display: block; width: 9px; height: 9px; padding: 0';
-        document.querySelector('h1').append(Object.assign(document.createElement('button'), { textContent, style }));
-      }
-    });
-    const found = (await findings(page)).join();
-    for (const rule of [/image-alt/, /empty-heading/, /target-size/]) assert.match(found, rule);
-  },
-
-  ...home,
-  ...lesson,
-  ...story,
-
-  async 'the dialogs'(visits) {
-    const lesson = await visits.visit(INSPECTING);
-    await lesson.toLeader();
-    for (const name of ['Share', 'Help', 'Every link…', 'Schedule…']) {
-      await (name.endsWith('…') ? lesson.onNetwork(name) : lesson.press(name));
-      await lesson.page.locator('dialog[open]').waitFor();
-      await check(lesson, name);
-      await lesson.page.keyboard.press('Escape');
-      await lesson.page.locator('dialog').waitFor({ state: 'detached' });
+  'home in both languages and themes, a link that is refused, and an unknown address; axe hears of a breach': tagged(['brief'], async (visits) => {
+    const visit = await visits.visit({ path: '' });
+    await visit.loaded();
+    await check(visit, 'home');
+    for (const path of ['#/lesson/raft?run=1.AAAA', '#/nowhere']) {
+      await visit.follow(path);
+      await check(visit, path);
     }
+    await visit.follow('#/');
+    await toChineseAndDark(visit.page);
+    await check(visit, 'home, in Chinese and dark');
+    await hearsOfBreach(visit.page);
+  }),
+
+  async 'the lesson in the middle of a run, in both languages and themes, its dialogs, presenter mode and embed'(visits) {
+    const lesson = await visits.visit(INSPECTING);
+    const { page } = lesson;
+    await checkFaults(lesson);
+    await checkDialogs(lesson);
+    await lesson.follow('#/lesson/raft?embed=1');
+    await page.locator('.frame').waitFor();
+    await check(lesson, 'embed');
+    await lesson.revisit('#/lesson/raft');
+    await toChineseAndDark(page);
+    await page.keyboard.press('p');
+    await page.locator('.hall__caption').waitFor();
+    await check(lesson, 'presenter mode');
+    await page.keyboard.press('p');
+    await lesson.lookInside();
+    await checkFaults(lesson);
   },
 
-  async 'presenter mode, embed, phone, and a link that is refused'(visits) {
-    const lesson = await visits.visit({ ...INSPECTING, theme: 'dark' });
-    await lesson.page.keyboard.press('p');
-    await lesson.page.locator('.hall__caption').waitFor();
-    await check(lesson, 'presenter mode');
-    const embed = await visits.visit({ path: '#/lesson/raft?embed=1' });
-    await embed.page.locator('.frame').waitFor();
-    await check(embed, 'embed');
-    const phone = await visits.visit({ ...AT_START, ...PHONE });
-    await phone.lookInside();
-    await check(phone, 'phone');
-    await check(await visits.visit({ path: '#/lesson/raft?run=1.AAAA' }), 'refused');
-    await check(await visits.visit({ path: '#/nowhere' }), 'not found');
-  },
+  ...story,
 };

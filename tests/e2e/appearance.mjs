@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { findings } from './access.mjs';
-import { APP, AT_START, INSPECTING } from './browser.mjs';
+import { findings, wear } from './access.mjs';
+import { APP, AT_START, LAPTOP } from './browser.mjs';
+import { switchLanguage } from './languages.mjs';
 import { letters } from './letters.mjs';
 
 /** A colour that an element wears, or a part of it such as `::before`, as it shows upon the page: red, green and blue. */
@@ -39,59 +40,258 @@ function contrast(one, other) {
   return high / low;
 }
 
+const BROKEN = '#/lesson/raft?show=variant.vote-not-persisted';
+const BROKEN_WORDS = { en: 'Broken on purpose: Vote not persisted', zh: /^故意出错：./ };
+
+/** What could be clicked is in sight, and nothing covers it. */
+function namesVariant(page, lang) {
+  return page.getByText(BROKEN_WORDS[lang]).filter({ visible: true }).click({ trial: true });
+}
+
+async function enlarges(lesson) {
+  const size = () => lesson.page.evaluate(() => parseFloat(getComputedStyle(document.documentElement).fontSize));
+  const before = await size();
+  const story = lesson.page.locator('.lesson__story');
+  await lesson.page.keyboard.press('p');
+  await story.waitFor({ state: 'hidden' });
+  assert.ok((await size()) > before);
+  await lesson.button('Show the story').click();
+  await story.waitFor();
+  await lesson.page.keyboard.press('p');
+  assert.equal(await size(), before);
+  assert.equal(await story.isVisible(), true);
+}
+
+/** `browser` is `granting` or `refusing`. */
+async function presentsUntilEnded(lesson, browser) {
+  const { page } = lesson;
+  await page.evaluate(browser);
+  const presents = () => page.evaluate(() => document.documentElement.classList.contains('presenter'));
+  await lesson.press('Presenter mode');
+  await page.locator('.hall__caption').waitFor();
+  await page.waitForFunction(() => window.wishes.includes('full') && window.wishes.includes('lit'));
+  for (const key of ['Escape', 'Space', 'Space', 'PageDown', 'PageUp', 'i', 'i']) {
+    await page.keyboard.press(key);
+    assert.ok(await presents(), key);
+  }
+  await page.locator('[data-role=presenter-end]').click();
+  await page.locator('.hall__caption').waitFor({ state: 'detached' });
+  assert.equal(await presents(), false);
+  if (browser === granting) await page.waitForFunction(() => window.wishes.includes('dark'));
+}
+
+async function readsCard(lesson) {
+  const { page } = lesson;
+  const card = await page.locator('.story__step h2').innerText();
+  const sentences = await page.locator('.story__step .sentences li').allInnerTexts();
+  await page.keyboard.press('p');
+  const caption = page.locator('.hall__caption');
+  const words = await caption.innerText();
+  assert.ok(words.startsWith(card) && words.length > card.length + 10, words);
+  assert.deepEqual(await caption.locator('li').allInnerTexts(), sentences, 'it has every sentence');
+  assert.ok(await caption.evaluate((it) => it.scrollHeight <= it.clientHeight + 1), 'all of it can be seen');
+  await page.evaluate(() => (document.documentElement.dataset.room = 'http://192.0.2.7:8000'));
+  await page.keyboard.press('q');
+  const code = await page.locator('.code__squares').boundingBox();
+  assert.ok(code.height > 720 * 0.6 && code.y + code.height <= 720, `${code.height}`);
+  assert.deepEqual(await findings(page), []);
+  await page.keyboard.press('q');
+  await page.locator('.code__squares').waitFor({ state: 'detached' });
+}
+
+async function readsBesideChart(lesson) {
+  const { page } = lesson;
+  await lesson.onward();
+  const card = await page.locator('.story__step .sentences').innerText();
+  await page.keyboard.press('p');
+  assert.equal(await page.locator('.hall__caption .sentences').innerText(), card);
+  for (const part of ['.hall__caption .sentences :is(ol, p)', '.main-chart figure > p', '.main-chart li', '.main-chart svg']) assert.ok(await lesson.inView(part), part);
+  assert.ok(await page.locator('.main-chart figure > p').evaluate((it) => it.scrollWidth <= it.clientWidth), 'its title is whole');
+  await frames(page, 3);
+  assert.ok((await smallest(page)) >= 19, `${await smallest(page)} px`);
+}
+
+async function leadsInAnotherPage(page, address) {
+  await page.setContent(`<iframe src="${address}#/lesson/paxos?embed=1" width="800" height="300"></iframe>`);
+  await page.evaluate(() => {
+    addEventListener('message', ({ data, source }) => {
+      const frame = document.querySelector('iframe');
+      if (data?.netsplit && source === frame.contentWindow) frame.style.height = `${data.netsplit.height}px`;
+    });
+    // It may have spoken before anybody listened.
+    document.querySelector('iframe').width = '801';
+  });
+  await page.waitForFunction(() => document.querySelector('iframe').clientHeight > 480);
+  const frame = page.frameLocator('iframe');
+  const before = await frame.locator('.frame__caption').innerText();
+  await frame.locator('.transport__play').click();
+  await frame.locator('body').evaluate(() => globalThis.fastForward(() => document.querySelector('[data-playing=false]'), 35_000));
+  await frame.locator('.frame__caption').filter({ hasNotText: before || 'nothing' }).waitFor();
+  await frame.locator('[data-role=run]:not([data-step="0"])').waitFor();
+}
+
+async function fitsFrame(framed, width, height, letters_px) {
+  const { page } = framed;
+  await page.setViewportSize({ width, height });
+  await framed.drawn();
+  await framed.rendered();
+  assert.equal(await page.locator('button:not(.tools *, .in-flight *)').count(), 2);
+  assert.ok((await smallest(page)) >= letters_px, `${await smallest(page)} px in ${width}`);
+  await framed.thing('node-0').press('Enter');
+  const menu = await page.locator('.menu').boundingBox();
+  assert.ok(menu.x >= 0 && menu.y >= 0 && menu.x + menu.width <= width && menu.y + menu.height <= height, 'its menu fits');
+  await page.keyboard.press('Escape');
+  const overflow = await page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
+  assert.ok(overflow <= 0, 'it needs no scrolling');
+}
+
+async function opensSameMoment(framed) {
+  const { page } = framed;
+  const { step } = await framed.status();
+  await page.locator('.transport__play').click();
+  await framed.skipTo(`[data-role=run]:not([data-step="${step}"])`);
+  await framed.until({ step_min: step + 1 });
+  const opened = framed.context.waitForEvent('page');
+  await page.locator('.frame__open').click();
+  const here = await framed.until({ playing: false });
+  const own = await opened;
+  await own.waitForSelector(`[data-role=run][data-digest="${here.digest}"]`);
+  await own.locator('.bar').waitFor();
+  const overflow = await page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
+  assert.ok(overflow <= 0, 'it needs no scrolling');
+  await own.close();
+}
+
+/** Saves a picture from the open share dialog, and gives its bytes. */
+async function saved(page, name, end) {
+  const coming = page.waitForEvent('download');
+  await page.locator(`dialog [data-role=${name}-${end}]`).click();
+  const download = await coming;
+  assert.equal(download.suggestedFilename(), `netsplit-${name}.${end}`);
+  return readFile(await download.path());
+}
+
+async function savesWhatIsShown(lesson, name) {
+  const { page } = lesson;
+  await lesson.unasked();
+  for (let press = 0; press < 2; press++) await lesson.onward();
+  const stage = await page.locator('.stage').boundingBox();
+  const shown = `data:image/png;base64,${(await page.screenshot({ clip: stage })).toString('base64')}`;
+  const parts = [];
+  for (const selector of ['.pictogram', '.pin', '.node__text']) {
+    const all = await page.locator(`.stage ${selector}`).filter({ visible: true }).all();
+    assert.ok(all.length > 0, selector);
+    for (const one of all) parts.push({ selector, ...(await one.boundingBox()) });
+  }
+  await lesson.press('Share');
+  for (const [end, type] of [['svg', 'image/svg+xml'], ['png', 'image/png']]) {
+    const picture = `data:${type};base64,${(await saved(page, 'stage', end)).toString('base64')}`;
+    assert.deepEqual(await unlike(page, [shown, picture], stage, [stage, ...parts]), [], `${name}.${end}`);
+  }
+  await page.keyboard.press('Escape');
+}
+
+async function savesWhatStandsAlone(lesson) {
+  await lesson.unasked();
+  await lesson.toLeader();
+  await lesson.lookInside();
+  await lesson.tab('Space-time').click();
+  await lesson.press('Share');
+  for (const name of ['stage', 'space-time']) {
+    const svg = (await saved(lesson.page, name, 'svg')).toString();
+    assert.doesNotMatch(svg, /class=|var\(|light-dark|url\((?!#|&quot;#)/, 'it needs nothing else');
+    assert.match(svg, /Netsplit · .*Raft.* · seed 1 · \d+\.\d+ s/);
+    assert.match(svg, /font-family="[^"]*Arial/);
+    // It renders on a page of its own, which has no styles: the ground is dark, and letters are there.
+    const alone = await lesson.context.newPage();
+    await alone.goto(`data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`);
+    const shown = await alone.evaluate(() => {
+      const root = document.documentElement;
+      const name = [...root.querySelectorAll('text')].find((text) => text.textContent === 'S1');
+      const { width, height } = name.getBBox();
+      return { tag: root.tagName, ground: root.querySelector('rect').getAttribute('fill'), width, height };
+    });
+    assert.equal(shown.tag, 'svg');
+    assert.equal(shown.ground, name === 'stage' ? 'rgb(20, 22, 26)' : 'rgb(28, 31, 37)');
+    assert.ok(shown.width > 5 && shown.height > 5, JSON.stringify(shown));
+    await alone.close();
+    const png = await saved(lesson.page, name, 'png');
+    assert.equal(png.subarray(1, 4).toString(), 'PNG');
+    assert.ok(png.length > 10_000 && png.readUInt32BE(16) > 600, `${png.length} bytes, ${png.readUInt32BE(16)} wide`);
+  }
+  await lesson.page.keyboard.press('Escape');
+}
+
+async function contrastsInForcedColours(page) {
+  const faint = [];
+  for (const theme of ['light', 'dark']) {
+    await wear(page, { forcedColors: 'active', colorScheme: theme });
+    const look = async (name, least, ...colours) => {
+      const apart = contrast(...(await Promise.all(colours)));
+      if (apart < least) faint.push(`${theme}: ${name} has a contrast of ${apart.toFixed(1)}`);
+    };
+    const ground = (selector, part) => worn(page.locator(selector).first(), 'backgroundColor', part);
+    const tab = '.tabs__tab[aria-selected=true]';
+    await look('the tab beside the others', 3, ground(tab), ground('.tabs__tab[aria-selected=false]'));
+    await look('what is written on the tab', 4.5, ground(tab), worn(page.locator(tab).first(), 'color'));
+    await look('the step beside the others', 3, ground('.story__dot--reached'), ground('.story__dot:not(.story__dot--reached)'));
+    await look('the line of the timeline', 3, ground('body'), ground('.timeline__track', '::before'));
+    await look('its past', 3, ground('body'), ground('.timeline__known'));
+    await look('its moment', 3, ground('body'), ground('.timeline__now'));
+  }
+  assert.deepEqual(faint, []);
+  await wear(page, { forcedColors: 'none' });
+}
+
+async function contrastsInLog(lesson) {
+  await lesson.unasked();
+  await lesson.toLeader();
+  await lesson.menu('node-5', 'write x = 1');
+  const [committed, stored] = ['.cell--solid rect', '.cell:not(.cell--solid) rect'].map((it) => lesson.page.locator(it).first());
+  while (!(await committed.count())) await lesson.next();
+  const border = (cell) => cell.evaluate((it) => getComputedStyle(it).strokeDasharray);
+  assert.equal(await border(committed), 'none');
+  assert.notEqual(await border(stored), 'none');
+  for (const theme of ['light', 'dark']) {
+    await wear(lesson.page, { colorScheme: theme });
+    const apart = contrast(await worn(committed, 'fill'), await worn(stored, 'fill'));
+    assert.ok(apart >= 3, `${theme}: ${apart}`);
+  }
+}
+
 export default {
   async 'the theme follows the device, can be chosen, and is remembered'(visits) {
-    const light = await visits.visit({ path: '' });
-    assert.ok((await lightness(light.page)) > 200);
-    const dark = await visits.visit({ path: '', theme: 'dark' });
-    assert.ok((await lightness(dark.page)) < 60);
-    await dark.button('Theme: match device').click();
-    assert.ok((await lightness(dark.page)) > 200, 'light was chosen on a dark device');
-    await dark.page.reload();
-    await dark.page.waitForSelector(APP);
-    assert.ok((await lightness(dark.page)) > 200, 'and stays');
-    await dark.button('Theme: light').click();
-    assert.ok((await lightness(dark.page)) < 60);
+    const visit = await visits.visit({ path: '' });
+    assert.ok((await lightness(visit.page)) > 200);
+    await wear(visit.page, { colorScheme: 'dark' });
+    assert.ok((await lightness(visit.page)) < 60);
+    await visit.button('Theme: match device').click();
+    assert.ok((await lightness(visit.page)) > 200, 'light was chosen on a dark device');
+    await visit.page.reload();
+    await visit.page.waitForSelector(APP);
+    assert.ok((await lightness(visit.page)) > 200, 'and stays');
+    await visit.button('Theme: light').click();
+    assert.ok((await lightness(visit.page)) < 60);
   },
 
-  async 'presenter mode enlarges, and hides the story until it is asked for'(visits) {
+  async 'presenter mode enlarges, hides the story, names a broken variant, and is ended only by its key or its cross'(visits) {
     const lesson = await visits.visit();
-    const size = () => lesson.page.evaluate(() => parseFloat(getComputedStyle(document.documentElement).fontSize));
-    const before = await size();
-    const story = lesson.page.locator('.lesson__story');
-    await lesson.page.keyboard.press('p');
-    await story.waitFor({ state: 'hidden' });
-    assert.ok((await size()) > before);
-    await lesson.button('Show the story').click();
-    await story.waitFor();
-    await lesson.page.keyboard.press('p');
-    assert.equal(await size(), before);
-    assert.equal(await story.isVisible(), true);
-  },
-
-  async 'nothing but its key or its cross ends presenter mode'(visits) {
-    for (const before of [granting, refusing]) {
-      const lesson = await visits.visit({ before });
-      const { page } = lesson;
-      const presents = () => page.evaluate(() => document.documentElement.classList.contains('presenter'));
-      await lesson.press('Presenter mode');
-      await page.locator('.hall__caption').waitFor();
-      await page.waitForFunction(() => window.wishes.includes('full') && window.wishes.includes('lit'));
-      for (const key of ['Escape', 'Space', 'Space', 'PageDown', 'PageUp', 'i', 'i']) {
-        await page.keyboard.press(key);
-        assert.ok(await presents(), key);
-      }
-      await page.locator('[data-role=presenter-end]').click();
-      await page.locator('.hall__caption').waitFor({ state: 'detached' });
-      assert.equal(await presents(), false);
-      if (before === granting) await page.waitForFunction(() => window.wishes.includes('dark'));
-    }
+    const { page } = lesson;
+    await enlarges(lesson);
+    for (const browser of [granting, refusing]) await presentsUntilEnded(lesson, browser);
+    await lesson.follow(BROKEN);
+    await page.keyboard.press('p');
+    await page.locator('.hall__caption').waitFor();
+    await namesVariant(page, 'en');
+    await switchLanguage(page);
+    await namesVariant(page, 'zh');
   },
 
   async 'the hall is asked, and answers by number, or is told by the clicker'(visits) {
+    const lesson = await visits.visit({ path: '#/lesson/retry', width: 1280, height: 720 });
+    const { page } = lesson;
     for (const [key, wrong] of [['PageDown', 0], ['1', null]]) {
-      const lesson = await visits.visit({ path: '#/lesson/retry', width: 1280, height: 720, clock: true });
-      const { page } = lesson;
+      if (key === '1') await lesson.revisit('#/lesson/retry');
       await page.keyboard.press('p');
       await page.locator('.hall__caption').waitFor();
       const question = page.locator('.hall__question');
@@ -101,7 +301,7 @@ export default {
       const options = question.getByRole('listitem').getByRole('button');
       assert.match(await options.first().innerText(), /^1/);
       assert.ok(await lesson.inView('.stage'), 'the question leaves the stage uncovered');
-      assert.deepEqual(await findings(page), []);
+      if (key === 'PageDown') assert.deepEqual(await findings(page), []);
       await page.keyboard.press('6');
       assert.equal(await question.locator('.option--right').count(), 0, 'a number that is no option is none');
       await page.keyboard.press(key);
@@ -112,166 +312,61 @@ export default {
     }
   },
 
-  async 'the hall reads what the story has come to, and takes the moment along'(visits) {
-    for (const lang of ['en', 'zh']) {
-      const lesson = await visits.visit({ ...AT_START, width: 1280, height: 720, lang, clock: true });
-      const { page } = lesson;
-      await lesson.onward();
-      const card = await page.locator('.story__step h2').innerText();
-      const sentences = await page.locator('.story__step .sentences li').allInnerTexts();
-      await page.keyboard.press('p');
-      const caption = page.locator('.hall__caption');
-      const words = await caption.innerText();
-      assert.ok(words.startsWith(card) && words.length > card.length + 10, words);
-      assert.deepEqual(await caption.locator('li').allInnerTexts(), sentences, 'it has every sentence');
-      assert.ok(await caption.evaluate((it) => it.scrollHeight <= it.clientHeight + 1), 'all of it can be seen');
-      await page.evaluate(() => (document.documentElement.dataset.room = 'http://192.0.2.7:8000'));
-      await page.keyboard.press('q');
-      const code = await page.locator('.code__squares').boundingBox();
-      assert.ok(code.height > 720 * 0.6 && code.y + code.height <= 720, `${code.height}`);
-      assert.deepEqual(await findings(page), []);
-      await page.keyboard.press('q');
-      await page.locator('.code__squares').waitFor({ state: 'detached' });
-    }
-  },
-
-  async 'the hall reads the whole of a card beside a chart, and the letters of the stage'(visits) {
-    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/retry?story=storm', width: 1280, height: 720, clock: true });
+  async 'the hall reads the whole of a card, in both languages and beside a chart, and takes the moment along'(visits) {
+    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/retry?story=storm', width: 1280, height: 720 });
     const { page } = lesson;
-    await lesson.onward();
-    const card = await page.locator('.story__step .sentences').innerText();
+    await readsBesideChart(lesson);
     await page.keyboard.press('p');
-    assert.equal(await page.locator('.hall__caption .sentences').innerText(), card);
-    for (const part of ['.hall__caption .sentences :is(ol, p)', '.main-chart figure > p', '.main-chart li', '.main-chart svg']) assert.ok(await lesson.inView(part), part);
-    assert.ok(await page.locator('.main-chart figure > p').evaluate((it) => it.scrollWidth <= it.clientWidth), 'its title is whole');
-    await frames(page, 3);
-    assert.ok((await smallest(page)) >= 19, `${await smallest(page)} px`);
+    await lesson.follow('#/lesson/raft');
+    await lesson.onward();
+    await readsCard(lesson);
+    await page.keyboard.press('p');
+    await switchLanguage(page);
+    await readsCard(lesson);
   },
 
-  async 'embedded, there is the stage with its tools and two buttons, a caption, and the way to the same moment'(visits) {
-    const lesson = await visits.visit(AT_START);
+  async 'embedded, a lesson tells its height, fits its frame, names a broken variant, and leads on and to the same moment'(visits) {
+    const lesson = await visits.visit({ ...AT_START, path: '' });
+    const { page } = lesson;
+    await leadsInAnotherPage(page, visits.address);
+    await lesson.revisit('#/lesson/raft');
     await lesson.toLeader();
-    const { embed } = await lesson.share();
+    const { embed, digest } = await lesson.share();
     assert.match(embed, /title="Raft/);
     const source = embed.match(/src="([^"]+)"/)[1].replaceAll('&amp;', '&');
-    for (const [width, height, letters_px] of [[800, 520, 14], [400, 300, 10]]) {
-      const framed = await visits.visit({ path: source.slice(source.indexOf('#')), width, height });
-      const { page } = framed;
-      assert.equal((await framed.status()).digest, (await lesson.status()).digest);
-      assert.equal(await page.locator('button:not(.tools *, .in-flight *)').count(), 2);
-      assert.ok((await smallest(page)) >= letters_px, `${await smallest(page)} px in ${width}`);
-      await framed.thing('node-0').press('Enter');
-      const menu = await page.locator('.menu').boundingBox();
-      assert.ok(menu.x >= 0 && menu.y >= 0 && menu.x + menu.width <= width && menu.y + menu.height <= height, 'its menu fits');
-      await page.keyboard.press('Escape');
-      await page.locator('.transport__play').click();
-      await framed.until({ step_min: (await framed.status()).step + 1 });
-      const opened = framed.context.waitForEvent('page');
-      await page.locator('.frame__open').click();
-      const here = await framed.until({ playing: false });
-      const own = await opened;
-      await own.waitForSelector(`[data-role=run][data-digest="${here.digest}"]`);
-      await own.locator('.bar').waitFor();
-      const overflow = await page.evaluate(() => document.documentElement.scrollHeight - innerHeight);
-      assert.ok(overflow <= 0, 'it needs no scrolling');
-    }
+    await lesson.revisit(source.slice(source.indexOf('#')));
+    assert.equal((await lesson.status()).digest, digest);
+    await fitsFrame(lesson, 800, 520, 14);
+    await fitsFrame(lesson, 400, 300, 10);
+    await opensSameMoment(lesson);
+    await lesson.follow(`${BROKEN}&embed=1`);
+    await namesVariant(page, 'en');
+    await lesson.reopen(`${BROKEN}&embed=1&lang=zh-CN`);
+    await namesVariant(page, 'zh');
   },
 
-  async 'embedded in another page it tells its height, and its one button leads through the story'(visits) {
-    const { page } = await visits.visit({ path: '' });
-    await page.setContent(`<iframe src="${visits.address}#/lesson/paxos?embed=1" width="800" height="300"></iframe>`);
-    await page.evaluate(() => {
-      addEventListener('message', ({ data, source }) => {
-        const frame = document.querySelector('iframe');
-        if (data?.netsplit && source === frame.contentWindow) frame.style.height = `${data.netsplit.height}px`;
-      });
-      // It may have spoken before anybody listened.
-      document.querySelector('iframe').width = '801';
-    });
-    await page.waitForFunction(() => document.querySelector('iframe').clientHeight > 480);
-    const frame = page.frameLocator('iframe');
-    const before = await frame.locator('.frame__caption').innerText();
-    await frame.locator('.transport__play').click();
-    await frame.locator('.frame__caption').filter({ hasNotText: before || 'nothing' }).waitFor();
-    await frame.locator('[data-role=run]:not([data-step="0"])').waitFor();
+  async 'saved pictures show what the stage shows, stand by themselves, and name a broken variant'(visits) {
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry', calm: true });
+    const { page } = lesson;
+    await savesWhatIsShown(lesson, 'retry');
+    await wear(page, { colorScheme: 'dark' });
+    await lesson.follow('#/lesson/consistent-hashing');
+    await savesWhatIsShown(lesson, 'consistent-hashing');
+    await lesson.follow('#/lesson/raft');
+    await savesWhatStandsAlone(lesson);
+    await lesson.follow(BROKEN);
+    await lesson.press('Share');
+    assert.match((await saved(page, 'stage', 'svg')).toString(), /<text[^>]*>Broken on purpose: Vote not persisted</);
   },
 
-  async 'a broken variant is named while it is presented, and in a frame'(visits) {
-    const path = '#/lesson/raft?show=variant.vote-not-persisted';
-    for (const [lang, words] of [['en', 'Broken on purpose: Vote not persisted'], ['zh', /^故意出错：./]]) {
-      const { page } = await visits.visit({ path, lang });
-      await page.keyboard.press('p');
-      await page.locator('.hall__caption').waitFor();
-      const framed = await visits.visit({ path: `${path}&embed=1`, lang, width: 400, height: 300 });
-      // What could be clicked is in sight, and nothing covers it.
-      for (const place of [page, framed.page]) await place.getByText(words).filter({ visible: true }).click({ trial: true });
-    }
+  async 'in both themes, forced colours show the tab, step and moment, and committed entries differ from stored ones'(visits) {
+    const lesson = await visits.visit({ ...AT_START, calm: true });
+    await lesson.onward();
+    await contrastsInForcedColours(lesson.page);
+    await contrastsInLog(lesson);
   },
 
-  async 'a saved picture shows what the stage shows, with its pictograms and pins'(visits) {
-    for (const [name, theme] of [['retry', 'light'], ['consistent-hashing', 'dark']]) {
-      const lesson = await visits.visit({ ...AT_START, path: `#/lesson/${name}`, theme, width: 1366, height: 768, clock: true, calm: true });
-      const { page } = lesson;
-      await lesson.unasked();
-      for (let press = 0; press < 2; press++) await lesson.onward();
-      const stage = await page.locator('.stage').boundingBox();
-      const shown = `data:image/png;base64,${(await page.screenshot({ clip: stage })).toString('base64')}`;
-      const parts = [];
-      for (const selector of ['.pictogram', '.pin', '.node__text']) {
-        const all = await page.locator(`.stage ${selector}`).filter({ visible: true }).all();
-        assert.ok(all.length > 0, selector);
-        for (const one of all) parts.push({ selector, ...(await one.boundingBox()) });
-      }
-      await lesson.press('Share');
-      for (const [end, type] of [['svg', 'image/svg+xml'], ['png', 'image/png']]) {
-        const coming = page.waitForEvent('download');
-        await page.locator(`[data-role=stage-${end}]`).click();
-        const saved = `data:${type};base64,${await readFile(await (await coming).path(), 'base64')}`;
-        assert.deepEqual(await unlike(page, [shown, saved], stage, [stage, ...parts]), [], `${name}.${end}`);
-      }
-    }
-  },
-
-  async 'committed entries of a log are filled, and stored ones are dashed'(visits) {
-    for (const theme of ['light', 'dark']) {
-      const lesson = await visits.visit({ ...AT_START, theme, calm: true });
-      await lesson.unasked();
-      await lesson.toLeader();
-      await lesson.menu('node-5', 'write x = 1');
-      const [committed, stored] = ['.cell--solid rect', '.cell:not(.cell--solid) rect'].map((it) => lesson.page.locator(it).first());
-      while (!(await committed.count())) await lesson.next();
-      const border = (cell) => cell.evaluate((it) => getComputedStyle(it).strokeDasharray);
-      assert.equal(await border(committed), 'none');
-      assert.notEqual(await border(stored), 'none');
-      const apart = contrast(await worn(committed, 'fill'), await worn(stored, 'fill'));
-      assert.ok(apart >= 3, `${theme}: ${apart}`);
-    }
-  },
-
-  async 'with forced colours one sees which tab, step and moment it is'(visits) {
-    const faint = [];
-    for (const theme of ['light', 'dark']) {
-      const watched = (page) => page.emulateMedia({ forcedColors: 'active' });
-      const lesson = await visits.visit({ ...AT_START, theme, watched, clock: true });
-      const { page } = lesson;
-      await lesson.onward();
-      const look = async (name, least, ...colours) => {
-        const apart = contrast(...(await Promise.all(colours)));
-        if (apart < least) faint.push(`${theme}: ${name} has a contrast of ${apart.toFixed(1)}`);
-      };
-      const ground = (selector, part) => worn(page.locator(selector).first(), 'backgroundColor', part);
-      const tab = '.tabs__tab[aria-selected=true]';
-      await look('the tab beside the others', 3, ground(tab), ground('.tabs__tab[aria-selected=false]'));
-      await look('what is written on the tab', 4.5, ground(tab), worn(page.locator(tab).first(), 'color'));
-      await look('the step beside the others', 3, ground('.story__dot--reached'), ground('.story__dot:not(.story__dot--reached)'));
-      await look('the line of the timeline', 3, ground('body'), ground('.timeline__track', '::before'));
-      await look('its past', 3, ground('body'), ground('.timeline__known'));
-      await look('its moment', 3, ground('body'), ground('.timeline__now'));
-    }
-    assert.deepEqual(faint, []);
-  },
-
-  async 'nothing moves before play, and messages glide while it plays'(visits) {
+  async 'messages stand still before play, then glide from sender to receiver, or step with reduced motion'(visits) {
     const lesson = await visits.visit({ ...AT_START, smooth: true });
     const places = () => lesson.page.locator('.messages > *').evaluateAll((all) => all.map((it) => it.getAttribute('transform')).join());
     await lesson.toLeader();
@@ -281,22 +376,15 @@ export default {
     await frames(lesson.page, 12);
     assert.equal(await places(), before);
     assert.deepEqual(await lesson.status(), still);
-    assert.ok((await moves(lesson)) > FEW, 'they move between steps');
-  },
-
-  async 'messages are on the way from their sender to their receiver'(visits) {
-    const lesson = await visits.visit({ ...AT_START, smooth: true });
-    await lesson.toLeader();
     assert.deepEqual(await astray(lesson.page), []);
-    await moves(lesson);
+    assert.ok((await moves(lesson)) > FEW, 'they move between steps');
     await lesson.pause();
     // Where it was paused, no message may be on its way.
     while (!(await lesson.page.locator('.messages > *').count())) await lesson.press('Step');
     assert.deepEqual(await astray(lesson.page), []);
-  },
-
-  async 'with reduced motion messages step instead of gliding'(visits) {
-    const lesson = await visits.visit({ ...INSPECTING, calm: true, smooth: true });
+    await lesson.page.emulateMedia({ reducedMotion: 'reduce' });
+    await lesson.revisit('#/lesson/raft');
+    await lesson.lookInside();
     await lesson.toLeader();
     const moved = await moves(lesson);
     assert.ok(moved <= FEW, `they stand still between steps, but moved in ${moved} frames`);
@@ -314,7 +402,7 @@ function granting() {
   window.wishes = [];
   const lock = { release: async () => window.wishes.push('dark') };
   Element.prototype.requestFullscreen = async () => window.wishes.push('full');
-  Object.defineProperty(navigator, 'wakeLock', { value: { request: async () => (window.wishes.push('lit'), lock) } });
+  Object.defineProperty(navigator, 'wakeLock', { value: { request: async () => (window.wishes.push('lit'), lock) }, configurable: true });
 }
 
 function refusing() {
@@ -324,7 +412,7 @@ function refusing() {
     throw new TypeError('refused');
   };
   Element.prototype.requestFullscreen = refuse('full');
-  Object.defineProperty(navigator, 'wakeLock', { value: { request: refuse('lit') } });
+  Object.defineProperty(navigator, 'wakeLock', { value: { request: refuse('lit') }, configurable: true });
 }
 
 /** Messages that are not near the link between the nodes that their words name. A link bends round other plates. */

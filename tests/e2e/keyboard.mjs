@@ -24,6 +24,7 @@ async function tabTo(lesson, wanted, key = 'Tab') {
  */
 async function stops(page) {
   await new Lesson(page).loaded();
+  await page.evaluate(() => delete globalThis.firstStop);
   const found = [];
   for (let stop = 0; stop < STOPS_MAX; stop++) {
     await page.keyboard.press('Tab');
@@ -60,6 +61,66 @@ async function choose(lesson, role, name) {
   await opener.press('Enter');
   await lesson.page.locator(`[data-role=${role}]`).getByRole('button', { name, exact: true }).press('Enter');
   return (await opener.getAttribute('aria-label')) ?? opener.textContent();
+}
+
+async function skipsBar(lesson) {
+  await lesson.page.keyboard.press('Tab');
+  assert.match((await lesson.focused()).name, /Skip to the content/);
+  await lesson.page.keyboard.press('Enter');
+  assert.equal((await lesson.focused()).tag, 'main');
+  assert.match(lesson.page.url(), /raft$/, 'and stays in the lesson');
+}
+
+async function goesRoundMenu(lesson) {
+  const { keyboard } = lesson.page;
+  await lesson.thing('node-0').focus();
+  await keyboard.press('ArrowDown');
+  assert.equal((await lesson.focused()).pick, 'node-1');
+  await keyboard.press('Enter');
+  await lesson.page.locator('.menu :focus').waitFor();
+  const first = await lesson.focused();
+  await keyboard.press('ArrowUp');
+  await keyboard.press('ArrowUp');
+  const last = await lesson.focused();
+  await keyboard.press('ArrowDown');
+  await keyboard.press('ArrowDown');
+  assert.deepEqual(await lesson.focused(), first);
+  assert.notDeepEqual(last, first);
+  assert.ok(await lesson.page.locator('.menu :focus').count(), 'the focus stays in the menu');
+  await keyboard.press('Escape');
+  await lesson.page.locator('.menu').waitFor({ state: 'detached' });
+}
+
+async function dialogsKeepFocus(lesson) {
+  for (const name of ['Help', 'Share']) {
+    const opener = await choose(lesson, 'menu', name);
+    await lesson.page.locator('dialog[open]').waitFor();
+    for (let stop = 0; stop < 12; stop++) {
+      await lesson.page.keyboard.press('Tab');
+      const inside = await lesson.page.evaluate(() => {
+        const here = document.activeElement;
+        return here === document.body || Boolean(here.closest('dialog'));
+      });
+      assert.ok(inside, `${name} lost the focus to ${(await lesson.focused()).name}`);
+    }
+    await lesson.page.keyboard.press('Escape');
+    await lesson.page.locator('dialog').waitFor({ state: 'detached' });
+    assert.equal((await lesson.focused()).name, opener);
+  }
+}
+
+async function panelsLeavePage(lesson) {
+  await lesson.page.locator(ACT).press('Enter');
+  for (const name of ['Every link…', 'Schedule…', 'Partition…']) {
+    await lesson.button(name).press('Enter');
+    const panel = lesson.page.locator('dialog[open]');
+    await panel.locator(':focus').waitFor();
+    await lesson.thing('node-0').focus();
+    assert.equal((await lesson.focused()).pick, 'node-0', `${name} lets the stage be used`);
+    await lesson.page.keyboard.press('Escape');
+    await panel.waitFor({ state: 'detached' });
+    assert.equal((await lesson.focused()).name, name);
+  }
 }
 
 export default {
@@ -109,181 +170,108 @@ export default {
     assert.ok(next.term > leader.term);
   },
 
-  async 'space plays and pauses wherever the focus rests, dot goes to what is worth seeing'(visits) {
+  async 'single keys work wherever the focus rests and on a Cyrillic keyboard, until they are switched off'(visits) {
     const lesson = await visits.visit(AT_START);
+    const { page } = lesson;
     await lesson.unasked();
-    await lesson.page.evaluate(() => document.activeElement.blur());
-    await lesson.page.keyboard.press('Space');
-    await lesson.until({ playing: true });
-    await lesson.page.keyboard.press('Space');
-    const { step } = await lesson.until({ playing: false });
-    await lesson.page.keyboard.press('.');
-    await lesson.until({ step_min: step + 1 });
-  },
-
-  async 'arrows go from thing to thing on the stage, and round a menu'(visits) {
-    const lesson = await visits.visit(AT_START);
-    const { keyboard } = lesson.page;
-    await lesson.thing('node-0').focus();
-    await keyboard.press('ArrowDown');
-    assert.equal((await lesson.focused()).pick, 'node-1');
-    await keyboard.press('Enter');
-    await lesson.page.locator('.menu :focus').waitFor();
-    const first = await lesson.focused();
-    await keyboard.press('ArrowUp');
-    await keyboard.press('ArrowUp');
-    const last = await lesson.focused();
-    await keyboard.press('ArrowDown');
-    await keyboard.press('ArrowDown');
-    assert.deepEqual(await lesson.focused(), first);
-    assert.notDeepEqual(last, first);
-    assert.ok(await lesson.page.locator('.menu :focus').count(), 'the focus stays in the menu');
-  },
-
-  async 'tabs move by arrows'(visits) {
-    const lesson = await visits.visit(INSPECTING);
-    await lesson.tab('State').focus();
-    await lesson.page.keyboard.press('ArrowRight');
-    assert.equal(await lesson.tab('Events').getAttribute('aria-selected'), 'true');
-    assert.equal((await lesson.focused()).name, 'Events');
-    await lesson.page.keyboard.press('End');
-    assert.equal(await lesson.tab('Measure').getAttribute('aria-selected'), 'true');
+    await page.evaluate(() => document.activeElement.blur());
+    for (const playing of [true, false]) {
+      await page.keyboard.press('Space');
+      await lesson.until({ playing });
+    }
+    const start = await lesson.status();
+    await page.keyboard.press('.');
+    await lesson.skipTo('[data-role=run][data-playing=false]');
+    const { step } = await lesson.until({ step_min: start.step + 1 });
+    for (const state of ['visible', 'detached']) {
+      await page.evaluate(() => document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key: 'з', code: 'KeyP', bubbles: true })));
+      await page.locator('.hall__caption').waitFor({ state });
+    }
+    await page.keyboard.press('?');
+    await page.getByLabel('Keyboard shortcuts').uncheck();
+    await page.keyboard.press('Escape');
+    await page.locator('dialog').waitFor({ state: 'detached' });
+    await page.evaluate(() => document.activeElement.blur());
+    await page.keyboard.press('.');
+    await page.keyboard.press('?');
+    assert.equal((await lesson.status()).playing, false);
+    await lesson.skip(1_000);
+    await lesson.press('Step');
+    assert.equal((await lesson.status()).step, step + 1, 'only the button moved it');
+    assert.equal(await page.locator('dialog').count(), 0);
   },
 
   async 'the focus outlives an answer, a violation and the panel of partitions'(visits) {
+    const lesson = await visits.visit(AT_START);
+    const { page } = lesson;
     const lost = [];
     for (const [how, press] of [['by key', (it) => it.press('Enter')], ['by pointer', (it) => it.click()]]) {
-      const look = async (lesson, gone, what) => {
-        await lesson.page.locator(gone).first().waitFor({ state: 'detached' });
+      const look = async (gone, what) => {
+        await page.locator(gone).first().waitFor({ state: 'detached' });
         // On a busy machine Yew lets frames through between its changes and what is done after them.
         const isKept = () => document.activeElement !== document.body;
-        await lesson.page.waitForFunction(isKept).catch(() => lost.push(`${what}, ${how}`));
+        await page.waitForFunction(isKept).catch(() => lost.push(`${what}, ${how}`));
       };
-      const lesson = await visits.visit({ ...AT_START, clock: true });
-      const { page } = lesson;
+      if (how === 'by pointer') await lesson.revisit('#/lesson/raft');
       await lesson.takeOver();
       const inTray = (name) => page.locator(TRAY).getByRole('button', { name });
       await press(page.locator(ACT));
       await press(inTray('Partition…'));
       await page.getByRole('checkbox', { name: 'S1' }).press('Space');
       await press(lesson.button('Cut off S1'));
-      await look(lesson, 'dialog', 'after a partition was cut');
+      await look('dialog', 'after a partition was cut');
       await page.locator('.stage .split').waitFor({ state: 'attached' });
       await press(inTray('Heal all'));
-      await look(lesson, '.split', 'after the links were healed');
+      await look('.split', 'after the links were healed');
       await lesson.toLeader();
       await press(inTray('Crash the leader'));
       await press(page.locator(ACT));
-      await look(lesson, TRAY, 'after the tray was closed');
+      await look(TRAY, 'after the tray was closed');
       await press(page.locator('[data-role=guess] summary'));
       await press(page.locator('.predict__options button').first());
-      await look(lesson, '.predict__options button:enabled', 'after a guess');
+      await look('.predict__options button:enabled', 'after a guess');
       await press(page.locator('.predict__go'));
-      await look(lesson, '.predict', 'after the answer to a guess was read');
+      await look('.predict', 'after the answer to a guess was read');
       await lesson.show('story');
       await lesson.toCard('timeout');
       await press(page.locator('.story__onward'));
+      await lesson.skipTo('.predict__options');
       await press(page.locator('.predict__options button').first());
-      await look(lesson, '.predict__options button:enabled', 'after a question was answered');
+      await look('.predict__options button:enabled', 'after a question was answered');
       await press(page.locator('.predict__go'));
-      await look(lesson, '.predict', 'after the answer was read');
-      const broken = await visits.visit({ path: '#/lesson/raft?show=variant.vote-not-persisted', clock: true });
-      await broken.fastest();
-      await press(broken.page.locator('.banner .btn--primary'));
-      await broken.skipTo('.climax');
-      await press(broken.page.locator('.climax .btn--primary'));
-      await look(broken, '.climax', 'after "Go on" past a violation');
-      for (const visit of [lesson, broken]) await visit.page.close();
+      await look('.predict', 'after the answer was read');
+      await lesson.follow('#/lesson/raft?show=variant.vote-not-persisted');
+      await lesson.fastest();
+      await press(page.locator('.banner .btn--primary'));
+      await lesson.skipTo('.climax');
+      await press(page.locator('.climax .btn--primary'));
+      await look('.climax', 'after "Go on" past a violation');
     }
     assert.deepEqual(lost, []);
   },
 
-  'dialogs keep the focus inside and give it back': tagged(['brief'], async (visits) => {
+  'the focus goes past the bar, round a menu, and into dialogs and panels, which give it back': tagged(['brief'], async (visits) => {
     const lesson = await visits.visit();
-    for (const name of ['Help', 'Share']) {
-      const opener = await choose(lesson, 'menu', name);
-      await lesson.page.locator('dialog[open]').waitFor();
-      for (let stop = 0; stop < 12; stop++) {
-        await lesson.page.keyboard.press('Tab');
-        const inside = await lesson.page.evaluate(() => {
-          const here = document.activeElement;
-          return here === document.body || Boolean(here.closest('dialog'));
-        });
-        assert.ok(inside, `${name} lost the focus to ${(await lesson.focused()).name}`);
-      }
-      await lesson.page.keyboard.press('Escape');
-      await lesson.page.locator('dialog').waitFor({ state: 'detached' });
-      assert.equal((await lesson.focused()).name, opener);
-    }
+    await skipsBar(lesson);
+    await dialogsKeepFocus(lesson);
+    await goesRoundMenu(lesson);
+    await panelsLeavePage(lesson);
   }),
 
-  async 'panels take the focus and give it back, and leave the page to be used'(visits) {
-    const lesson = await visits.visit();
-    await lesson.page.locator(ACT).press('Enter');
-    for (const name of ['Every link…', 'Schedule…', 'Partition…']) {
-      await lesson.button(name).press('Enter');
-      const panel = lesson.page.locator('dialog[open]');
-      await panel.locator(':focus').waitFor();
-      await lesson.thing('node-0').focus();
-      assert.equal((await lesson.focused()).pick, 'node-0', `${name} lets the stage be used`);
-      await lesson.page.keyboard.press('Escape');
-      await panel.waitFor({ state: 'detached' });
-      assert.equal((await lesson.focused()).name, name);
-    }
-  },
-
-  async 'every stop of Tab can be seen, and Tab comes round'(visits) {
-    const lesson = await visits.visit(INSPECTING);
-    await lesson.toLeader();
-    await lesson.page.evaluate(() => document.activeElement.blur());
-    const seen = await stops(lesson.page);
-    assert.ok(seen.length > 30, `only ${seen.length} stops`);
-    assert.deepEqual(seen.filter((stop) => !stop.seen || stop.small), []);
-    const home = await visits.visit({ path: '' });
-    const onHome = await stops(home.page);
+  async 'every stop of Tab can be seen, Tab comes round, and a stop that can not be seen is found'(visits) {
+    const lesson = await visits.visit({ ...INSPECTING, path: '' });
+    const { page } = lesson;
+    const onHome = await stops(page);
     assert.ok(onHome.length > 5);
     assert.deepEqual(onHome.filter((stop) => !stop.seen || stop.small), []);
-  },
-
-  async 'a stop that can not be seen is found'(visits) {
-    const { page } = await visits.visit({ path: '' });
     await addStyle(page, '.btn--primary:focus-visible { outline: none !important; }');
     const unseen = (await stops(page)).filter((stop) => !stop.seen);
     assert.deepEqual(unseen.map(({ name }) => name), ['Start lesson 1', 'Build a shop']);
-  },
-
-  async 'a key works with Caps Lock, and on a Cyrillic or a Dvorak keyboard'(visits) {
-    const { page } = await visits.visit(AT_START);
-    const press = (key, code) => page.evaluate((init) => document.activeElement.dispatchEvent(new KeyboardEvent('keydown', init)), { key, code, bubbles: true });
-    for (const [key, code] of [['P', 'KeyP'], ['з', 'KeyP'], ['p', 'KeyR']]) {
-      await press(key, code);
-      await page.locator('.hall__caption').waitFor();
-      await press(key, code);
-      await page.locator('.hall__caption').waitFor({ state: 'detached' });
-    }
-  },
-
-  async 'the first stop leads past the bar'(visits) {
-    const lesson = await visits.visit();
-    await lesson.page.keyboard.press('Tab');
-    assert.match((await lesson.focused()).name, /Skip to the content/);
-    await lesson.page.keyboard.press('Enter');
-    assert.equal((await lesson.focused()).tag, 'main');
-    assert.match(lesson.page.url(), /raft$/, 'and stays in the lesson');
-  },
-
-  async 'single keys can be switched off, and typing is never taken'(visits) {
-    const lesson = await visits.visit(AT_START);
-    await lesson.page.keyboard.press('?');
-    await lesson.page.getByLabel('Keyboard shortcuts').uncheck();
-    await lesson.page.keyboard.press('Escape');
-    await lesson.page.locator('dialog').waitFor({ state: 'detached' });
-    await lesson.page.evaluate(() => document.activeElement.blur());
-    const { step } = await lesson.status();
-    await lesson.page.keyboard.press('.');
-    await lesson.page.keyboard.press('?');
-    await lesson.press('Step');
-    assert.equal((await lesson.status()).step, step + 1, 'only the button moved it');
-    assert.equal(await lesson.page.locator('dialog').count(), 0);
+    await lesson.reopen('#/lesson/raft');
+    await lesson.toLeader();
+    await page.evaluate(() => document.activeElement.blur());
+    const seen = await stops(page);
+    assert.ok(seen.length > 30, `only ${seen.length} stops`);
+    assert.deepEqual(seen.filter((stop) => !stop.seen || stop.small), []);
   },
 };

@@ -49,88 +49,99 @@ async function untilChinese(page) {
   assert.deepEqual(left, []);
 }
 
-export default {
-  async 'English words are found'(visits) {
-    const { page } = await visits.visit({ path: '' });
-    assert.ok((await english(page)).length > 10, 'the English page is full of them');
-  },
+/** Presses the switch, even where it is out of sight, and waits until the page has the other language's texts. */
+export function switchLanguage(page) {
+  return page.evaluate(async () => {
+    const root = document.documentElement;
+    const { lang } = root;
+    document.querySelector('[data-role=language]').click();
+    if (!(await globalThis.fastForward(() => root.lang !== lang, 5_000))) throw new Error(`The page stays in ${lang}.`);
+  });
+}
 
-  'home is Chinese for those who read Chinese': tagged(['brief'], async (visits) => {
-    const { page } = await visits.visit({ path: '', lang: 'zh' });
+async function switchesAndRemembers(lesson) {
+  await lesson.toLeader();
+  const before = await lesson.status();
+  await lesson.page.locator('[data-role=language]').click();
+  await lesson.page.waitForFunction(() => document.documentElement.lang === 'zh-CN');
+  assert.deepEqual(await lesson.status(), before, 'the run stands where it stood');
+  await untilChinese(lesson.page);
+  await lesson.page.reload();
+  await lesson.page.waitForSelector('[data-role=run]');
+  assert.equal(await lesson.page.getAttribute('html', 'lang'), 'zh-CN');
+  await lesson.page.locator('[data-role=language]').click();
+  await lesson.page.waitForFunction(() => document.documentElement.lang === 'en');
+}
+
+async function isChineseThroughout(lesson) {
+  const { page } = lesson;
+  const leader = await lesson.toLeader();
+  assert.deepEqual(await english(page), [], 'with a leader');
+  for (const pick of [leader.id, 'link-0-1']) {
+    await lesson.thing(pick).press('Enter');
+    assert.deepEqual(await english(page), [], `the menu of ${pick}`);
+    await page.locator('.menu button:not(.menu__close)').first().click();
+  }
+  for (const tab of ['events', 'space-time', 'checks']) {
+    await page.locator(`#tab-${tab}`).click();
+    await page.locator(`#panel-${tab}`).waitFor();
+    assert.deepEqual(await english(page), [], tab);
+  }
+  await page.locator('#tab-measure').click();
+  await page.locator('.measure').getByText('开始测量').waitFor();
+  await page.locator('#tab-checks').click();
+  for (const section of ['tasks', 'variants', 'setup', 'more', 'story']) {
+    await lesson.show(section);
+    await page.locator(`.story-column[data-tab=${section}]`).waitFor();
+    // Reading gives the English names of two mechanisms, inside Chinese sentences.
+    assert.deepEqual(await english(page), section === 'more' ? ['read index', 'Read index', 'CheckQuorum'] : [], section);
+  }
+  for (const role of ['picker', 'menu']) {
+    await lesson.unfold(role);
+    assert.deepEqual(await english(page), [], role);
+    await page.keyboard.press('Escape');
+  }
+  const doors = (await lesson.tray()).locator('[aria-haspopup=dialog]');
+  assert.deepEqual(await english(page), [], 'the tray');
+  for (let door = 0; door < (await doors.count()); door++) {
+    await doors.nth(door).click();
+    await page.locator('dialog[open]').waitFor();
+    assert.deepEqual(await english(page), [], await doors.nth(door).textContent());
+    await page.keyboard.press('Escape');
+    await page.locator('dialog').waitFor({ state: 'detached' });
+  }
+  for (const name of ['分享', '帮助']) {
+    await lesson.press(name);
+    await page.locator('dialog[open]').waitFor();
+    assert.deepEqual(await english(page), [], name);
+    await page.keyboard.press('Escape');
+    await page.locator('dialog').waitFor({ state: 'detached' });
+  }
+}
+
+export default {
+  'home, refusals and unknown addresses are Chinese for those who read Chinese': tagged(['brief'], async (visits) => {
+    const lesson = await visits.visit({ path: '', lang: 'zh' });
+    const { page } = lesson;
     assert.equal(await page.getAttribute('html', 'lang'), 'zh-CN');
     assert.match(await page.title(), /[\u4e00-\u9fff]/);
     assert.deepEqual(await english(page), []);
-  }),
-
-  async 'the lesson, its menus, dialogs and tabs are Chinese'(visits) {
-    const lesson = await visits.visit({ ...INSPECTING, lang: 'zh' });
-    const { page } = lesson;
-    const leader = await lesson.toLeader();
-    assert.deepEqual(await english(page), [], 'with a leader');
-    for (const pick of [leader.id, 'link-0-1']) {
-      await lesson.thing(pick).press('Enter');
-      assert.deepEqual(await english(page), [], `the menu of ${pick}`);
-      await page.locator('.menu button:not(.menu__close)').first().click();
-    }
-    for (const tab of ['events', 'space-time', 'checks']) {
-      await page.locator(`#tab-${tab}`).click();
-      await page.locator(`#panel-${tab}`).waitFor();
-      assert.deepEqual(await english(page), [], tab);
-    }
-    for (const section of ['tasks', 'variants', 'setup', 'more', 'story']) {
-      await lesson.show(section);
-      await page.locator(`.story-column[data-tab=${section}]`).waitFor();
-      // Reading gives the English names of two mechanisms, inside Chinese sentences.
-      assert.deepEqual(await english(page), section === 'more' ? ['read index', 'Read index', 'CheckQuorum'] : [], section);
-    }
-    for (const role of ['picker', 'menu']) {
-      await lesson.unfold(role);
-      assert.deepEqual(await english(page), [], role);
-      await page.keyboard.press('Escape');
-    }
-    const doors = (await lesson.tray()).locator('[aria-haspopup=dialog]');
-    assert.deepEqual(await english(page), [], 'the tray');
-    for (let door = 0; door < (await doors.count()); door++) {
-      await doors.nth(door).click();
-      await page.locator('dialog[open]').waitFor();
-      assert.deepEqual(await english(page), [], await doors.nth(door).textContent());
-      await page.keyboard.press('Escape');
-      await page.locator('dialog').waitFor({ state: 'detached' });
-    }
-    for (const name of ['分享', '帮助']) {
-      await lesson.press(name);
-      await page.locator('dialog[open]').waitFor();
-      assert.deepEqual(await english(page), [], name);
-      await page.keyboard.press('Escape');
-      await page.locator('dialog').waitFor({ state: 'detached' });
-    }
-  },
-
-  async 'refusals and unknown addresses are Chinese'(visits) {
-    for await (const { page, path } of visits.each(['#/lesson/raft?run=1.AAAA', '#/lesson/raft?run=99.AAAA', '#/nowhere'], { lang: 'zh' })) {
+    for (const path of ['#/lesson/raft?run=1.AAAA', '#/lesson/raft?run=99.AAAA', '#/nowhere']) {
+      await lesson.follow(path);
       assert.deepEqual(await english(page), [], path);
       assert.match(await page.locator('main').innerText(), /[\u4e00-\u9fff]/);
     }
-  },
+    await lesson.follow('#/');
+    await switchLanguage(page);
+    assert.ok((await english(page)).length > 10, 'the English page is full of English words');
+  }),
 
-  async 'the switch changes all of the page, keeps the run, and is remembered'(visits) {
+  async 'the switch, which is remembered, or a link makes all of a lesson Chinese: its menus, dialogs and tabs'(visits) {
     const lesson = await visits.visit(INSPECTING);
-    await lesson.toLeader();
-    const before = await lesson.status();
-    await lesson.page.locator('[data-role=language]').click();
-    await lesson.page.waitForFunction(() => document.documentElement.lang === 'zh-CN');
-    assert.deepEqual(await lesson.status(), before, 'the run stands where it stood');
-    await untilChinese(lesson.page);
-    await lesson.page.reload();
-    await lesson.page.waitForSelector('[data-role=run]');
+    await switchesAndRemembers(lesson);
+    await lesson.revisit('#/lesson/raft?lang=zh-CN');
     assert.equal(await lesson.page.getAttribute('html', 'lang'), 'zh-CN');
-    await lesson.page.locator('[data-role=language]').click();
-    await lesson.page.waitForFunction(() => document.documentElement.lang === 'en');
-  },
-
-  async 'a link may ask for a language'(visits) {
-    const { page } = await visits.visit({ ...INSPECTING, path: '#/lesson/raft?lang=zh-CN' });
-    assert.equal(await page.getAttribute('html', 'lang'), 'zh-CN');
-    await untilChinese(page);
+    await untilChinese(lesson.page);
+    await isChineseThroughout(lesson);
   },
 };

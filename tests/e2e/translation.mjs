@@ -39,23 +39,34 @@ async function said({ page }, selector = 'body') {
   return page.$eval(selector, (it) => it.innerText.toUpperCase().replaceAll(/\s+/g, ' '));
 }
 
+/** Opens Raft twice, and has the second page translated. */
+async function pair(visits) {
+  const options = { ...AT_START, ...LAPTOP };
+  const [plain, translated] = [await visits.visit(options), await visits.visit(options)];
+  await plain.page.evaluate(() => void (globalThis.translate = () => {}));
+  await translated.page.evaluate(translator);
+  return { plain, translated };
+}
+
 /**
  * Performs the steps on a translated page and on a plain one. Each step is [action, selector]: after the action, that
  * element must have the same text on both.
  */
-async function alike(visits, path, steps) {
-  const options = { ...AT_START, ...LAPTOP, path, clock: true };
-  const [plain, translated] = [await visits.visit(options), await visits.visit(options)];
-  for (const { page } of [plain, translated]) await page.evaluate(() => ((globalThis.translate = () => {}), globalThis.holdFrames()));
-  await translated.page.evaluate(translator);
+async function alike({ plain, translated }, steps) {
   for (const [place, [step, selector]] of steps.entries()) {
-    for (const visit of [plain, translated]) await step(visit);
+    for (const visit of [plain, translated]) await step(visit, visit === plain);
     assert.equal(await said(translated, selector), await said(plain, selector), `after step ${place + 1}`);
   }
   assert.ok((await translated.page.locator('font').count()) > 20, 'prose is translated');
   return translated;
 }
 
+/** Goes to the next card. The frames on the way matter only where a translator changes them. */
+const onward = (key) => async (lesson, isPlain) => {
+  if (!isPlain) return lesson.onward(key);
+  await (key ? lesson.page.keyboard.press(key) : lesson.page.locator('.story__onward').click());
+  return lesson.finishAnimation();
+};
 const click = (selector) => ({ page }) => page.locator(selector).first().click();
 const go = (hash, selector) => async ({ page }) => {
   await page.evaluate((hash) => (location.hash = hash), hash);
@@ -65,9 +76,9 @@ const go = (hash, selector) => async ({ page }) => {
 export default {
   'a translated lesson stays true through its story, free play and its tasks': tagged(['brief'], async (visits) => {
     const column = '.lesson__story';
-    const translated = await alike(visits, '#/lesson/raft', [
+    const translated = await alike(await pair(visits), [
       [(lesson) => lesson.unasked(), column],
-      ...Array.from({ length: 4 }, () => [(lesson) => lesson.onward(), column]),
+      ...Array.from({ length: 4 }, () => [onward(), column]),
       [click('.story__back'), column],
       [(lesson) => lesson.page.keyboard.press('k'), '.tools__row'],
       [async (lesson) => (await lesson.pause(), lesson.thing('node-0').press('Enter')), '[data-role=last-act]'],
@@ -80,19 +91,21 @@ export default {
     assert.equal(await translated.page.locator(':is(.stage, code, .state__table) font').count(), 0, 'names and code are not');
   }),
 
-  "a presenter's caption keeps nothing of the one before": (visits) =>
-    alike(visits, '#/lesson/raft', [
+  async "a presenter's caption keeps nothing of the one before, and the other pages stay true too"(visits) {
+    const both = await pair(visits);
+    await alike(both, [
       [async (lesson) => (await lesson.unasked(), lesson.page.keyboard.press('p')), 'h1'],
-      ...['PageDown', 'PageUp', 'PageDown'].flatMap((key, turn) => Array.from({ length: turn ? 1 : 9 }, () => [(lesson) => lesson.onward(key), '.hall__caption'])),
-    ]),
-
-  'the other pages stay true too': (visits) =>
-    alike(visits, '#/history', [
+      ...['PageDown', 'PageUp', 'PageDown'].flatMap((key, turn) => Array.from({ length: turn ? 1 : 9 }, () => [onward(key), '.hall__caption'])),
+    ]);
+    await alike(both, [
+      [({ page }) => page.keyboard.press('p'), 'h1'],
+      [go('#/history', '[data-role=verdict]'), 'form'],
       [click('button:has-text("Stale read")'), 'form'],
       [({ page }) => page.locator('[data-role=verdict]').waitFor(), '[data-role=verdict]'],
       [async (visit) => (await click('button:has-text("Late write")')(visit), visit.page.locator('[data-role=verdict]:text-matches("^linearizable", "i"), [data-role=verdict] :text-matches("^linearizable", "i")').waitFor()), '[data-role=verdict]'],
       [go('#/tasks', '[data-lesson=raft]'), 'main'],
       [click('[data-role=language]'), '[data-role=language]'],
       [go('#/', '.map'), '.map'],
-    ]),
+    ]);
+  },
 };
