@@ -79,7 +79,7 @@ export function assertReadable(cards) {
 }
 
 export async function eachStory(visits, name, lang) {
-  const lesson = await visits.visit({ ...AT_START, ...VISITS[lang], path: `#/lesson/${name}`, clock: true });
+  const lesson = await visits.visit({ ...AT_START, ...VISITS[lang], path: `#/lesson/${name}` });
   const { page } = lesson;
   await lesson.unasked();
   await page.locator('.story__onward').waitFor();
@@ -125,7 +125,7 @@ function watchRaft() {
 }
 
 async function newcomer(visits, options) {
-  const lesson = await visits.visit({ ...options, clock: true });
+  const lesson = await visits.visit(options);
   const { page } = lesson;
   const cards = new Set([await lesson.onward()]);
   await page.evaluate(watchRaft);

@@ -96,7 +96,7 @@ export function flaws(seen, screen, zones) {
 
 export default {
   async 'small letters, a covered word and a hidden pin are noticed'(visits) {
-    const lesson = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: '#/lesson/retry', clock: true });
+    const lesson = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: '#/lesson/retry' });
     await lesson.onward();
     const found = async () => flaws(await lesson.page.evaluate(measure), SCREENS[0], true).join('\n');
     assert.equal(await found(), '');

@@ -8,17 +8,16 @@ import { readFile } from 'node:fs/promises';
 import { findings } from './access.mjs';
 import { LAPTOP, PHONE } from './browser.mjs';
 
-const HALL = { width: 1280, height: 720, clock: true };
+const HALL = { width: 1280, height: 720 };
 const MARKUP = '<img src=x> & "so" on';
 const titles = (page) => page.$$eval('.my-story__moment [data-role=edit]', (all) => all.map((it) => it.ariaLabel.replace('Edit: ', '')));
 const stories = (page) => page.locator('.my-story__list b').allTextContents();
 const released = (file) => readFile(new URL(`../it/released/${file}`, import.meta.url), 'utf8');
 const openFile = (page, buffer) => page.locator('input[type=file]').setInputFiles({ name: 'week.txt', mimeType: 'text/plain', buffer });
 
-/** Adds the moment of a card, and returns the digest of its run. */
-async function add(lesson, address, fields) {
+/** Adds the moment that the lesson shows, and returns the digest of its run. */
+async function add(lesson, fields) {
   const { page } = lesson;
-  await lesson.reopen(`#/lesson/${address}`);
   await (await lesson.unfold('menu')).getByRole('button', { name: 'Add to my story' }).click();
   await page.getByText('Ask a question').click();
   for (const [name, words] of Object.entries(fields)) await page.locator('dialog').getByRole('textbox', { name }).fill(words);
@@ -32,34 +31,33 @@ async function press(lesson, key) {
   await lesson.rendered();
 }
 
-export default {
-  async 'a press gives a node the number of a sentence, and the link keeps it'(visits) {
-    const teacher = await visits.visit({ ...LAPTOP, path: '#/story' });
-    await add(teacher, 'raft?card=leader', { Title: 'Leader', Sentences: 'One\nTwo\nThree' });
-    const { page } = teacher;
-    await page.getByRole('link', { name: 'Open my story' }).click();
-    await page.getByLabel('Edit: Leader').click();
-    await page.getByRole('button', { name: 'Sentence 3' }).click();
-    await page.locator('dialog [data-pick=node-1]').click();
-    await page.locator('dialog [data-pick=node-3]').press('Enter');
-    assert.deepEqual(await page.locator('dialog [aria-pressed]').allTextContents(), ['Sentence 1 · S4', 'Sentence 2', 'Sentence 3 · S2', 'Preview']);
-    assert.deepEqual(await findings(page), []);
-    await page.getByRole('button', { name: 'Save', exact: true }).click();
-    const link = await page.getByLabel('Link to the story').inputValue();
-    const hall = await visits.visit({ ...HALL, path: link.slice(link.indexOf('#')) });
-    await hall.page.locator('[data-role=slide]').waitFor();
-    await press(hall, 'PageDown');
-    assert.deepEqual(await hall.page.locator('.pin').allTextContents(), ['1', '3']);
-    assert.equal(await hall.page.locator('.hall__caption li').count(), 3);
-    assert.equal(await hall.page.locator('.node:not(.node--dim, .node--absent)').count(), 2);
-  },
+/** Gives the third sentence of the moment "Leader" to S2 with the mouse, and the first to S4 with the keyboard. */
+async function point(page) {
+  await page.getByLabel('Edit: Leader').click();
+  await page.getByRole('button', { name: 'Sentence 3' }).click();
+  await page.locator('dialog [data-pick=node-1]').click();
+  await page.locator('dialog [data-pick=node-3]').press('Enter');
+  assert.deepEqual(await page.locator('dialog [aria-pressed]').allTextContents(), ['Sentence 1 · S4', 'Sentence 2', 'Sentence 3 · S2', 'Preview']);
+  assert.deepEqual(await findings(page), []);
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+}
 
-  async 'moments of two lessons are put in order, and presented from their link in another browser'(visits) {
-    const teacher = await visits.visit({ ...LAPTOP, path: '#/story' });
-    const leader = await add(teacher, 'raft?card=leader', { Title: 'Leader' });
-    const lost = await add(teacher, 'retry?card=lost-reply', { Title: 'Lost', Sentences: MARKUP, Question: 'Again?', Answer: 'Yes', Reason: 'A key.' });
-    const last = await add(teacher, 'retry?card=last', { Title: 'Last' });
+async function assertPointers(page) {
+  assert.deepEqual(await page.locator('.pin').allTextContents(), ['1', '3']);
+  assert.equal(await page.locator('.hall__caption li').count(), 3);
+  assert.equal(await page.locator('.node:not(.node--dim, .node--absent)').count(), 2);
+}
+
+export default {
+  async 'moments of two lessons get pointers and an order, and are presented from their link in another browser'(visits) {
+    const teacher = await visits.visit({ ...LAPTOP, path: '#/lesson/raft?card=leader' });
+    const leader = await add(teacher, { Title: 'Leader', Sentences: 'One\nTwo\nThree' });
+    await teacher.reopen('#/lesson/retry?card=lost-reply');
+    const lost = await add(teacher, { Title: 'Lost', Sentences: MARKUP, Question: 'Again?', Answer: 'Yes', Reason: 'A key.' });
+    await teacher.follow('#/lesson/retry?card=last');
+    const last = await add(teacher, { Title: 'Last' });
     await teacher.page.getByRole('link', { name: 'Open my story' }).click();
+    await point(teacher.page);
     await teacher.page.getByLabel('Move down: Leader').press('Enter');
     await press(teacher, 'Enter');
     assert.deepEqual(await titles(teacher.page), ['Lost', 'Last', 'Leader'], 'the focus follows the moment');
@@ -85,6 +83,7 @@ export default {
     await hall.until({ digest: last });
     await press(hall, 'PageDown');
     await hall.until({ digest: leader });
+    await assertPointers(page);
     await page.reload();
     await hall.until({ digest: leader });
     await hall.menu('node-0', 'Crash');
@@ -130,9 +129,9 @@ export default {
   },
 
   async 'its file opens in any encoding, a damaged one changes nothing, and a course has it without a task'(visits) {
-    const teacher = await visits.visit({ ...PHONE, path: '#/story' });
+    const teacher = await visits.visit({ ...PHONE, path: '#/lesson/retry?card=lost-reply' });
     const { page } = teacher;
-    const digest = await add(teacher, 'retry?card=lost-reply', { Title: 'Lost', Sentences: 'One.' });
+    const digest = await add(teacher, { Title: 'Lost', Sentences: 'One.' });
     await page.getByRole('link', { name: 'Open my story' }).click();
     const [saved] = await Promise.all([page.waitForEvent('download'), page.getByText('Save as a file').click()]);
     const text = await readFile(await saved.path(), 'utf8');

@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 
-/** A lecture hall's projector, with reduced motion (`calm`) and time that the test can fast-forward (`clock`). */
-const HALL = { width: 1280, height: 720, clock: true, calm: true, before: prepareHall };
+/** A lecture hall's projector, with reduced motion (`calm`). */
+const HALL = { width: 1280, height: 720, calm: true, before: prepareHall };
 const SLIDE = '[data-role=slide]';
 
 function prepareHall() {
@@ -34,57 +34,66 @@ async function clickUntil(lesson, key, selector) {
 /** Whether all of an element is on the screen, without scrolling within it. */
 const isWhole = (page, selector) => page.$eval(selector, (it) => it.scrollHeight <= it.clientHeight + 1 && it.getBoundingClientRect().bottom <= innerHeight);
 
-async function presented(visits, query) {
-  const lesson = await visits.visit({ ...HALL, path: `#/lesson/${query}` });
+/** Goes to a lesson, and presents it. */
+async function present(lesson, query) {
+  await lesson.follow(`#/lesson/${query}`);
   await lesson.page.keyboard.press('p');
   await lesson.page.locator('.hall__lectern').waitFor();
-  return lesson;
+}
+
+async function questionKeepsTable(lesson) {
+  const { page } = lesson;
+  await clickUntil(lesson, 'PageDown', '.hall__question');
+  assert.ok(await lesson.inView('[data-role=logs] tbody'));
+  const idle = page.locator('.link .link__wire');
+  assert.deepEqual([...new Set(await idle.evaluateAll((all) => all.map((it) => getComputedStyle(it).opacity)))], ['0']);
+  await click(lesson, 'PageDown');
+  assert.match(await page.innerText('.hall__question [role=status]'), /In this run the answer is “no”\.\s+Voters first compare/);
+  assert.ok((await isWhole(page, '.hall__question')) && (await lesson.inView('[data-role=logs] tbody')));
+  assert.deepEqual(await findings(page), []);
+}
+
+async function cardsShowTheirSubjects(lesson) {
+  const { page } = lesson;
+  const open = async (query) => {
+    await lesson.follow(`#/lesson/${query}&lecture=1`);
+    await page.locator('.hall__caption li').first().waitFor();
+    await lesson.drawn();
+  };
+  await present(lesson, 'design?card=shop');
+  const wires = await page.locator('.link__wire').evaluateAll((all) => all.filter((it) => getComputedStyle(it).opacity === '1').length);
+  assert.equal(wires, 9);
+  assert.equal(await page.locator('[data-role=chart]').count(), 0);
+  await open('clock-sync?card=asked');
+  const words = await page.textContent('.stage');
+  assert.ok(words.includes('takes 10 ms') && words.includes('takes 70 ms') && !words.includes('clock −'), words);
+  await open('retry?story=storm&card=load');
+  assert.ok((await page.locator('[data-role=chart] svg').boundingBox()).height > HALL.height / 3);
+  assert.deepEqual(await findings(page), []);
+}
+
+async function longestSummariesFit(lesson) {
+  for (const story of ['raft', 'members']) {
+    await present(lesson, `raft?story=${story}&card=last`);
+    await clickUntil(lesson, 'PageDown', '.story__end');
+    const points = await lesson.page.locator(`${SLIDE} li`).allTextContents();
+    assert.equal(points.length, 3);
+    assert.deepEqual(points.join(' ').split(/\s+/), (await lesson.page.textContent('.story__end .prose')).trim().split(/\s+/));
+    assert.ok((await isWhole(lesson.page, SLIDE)) && !(await lesson.page.isVisible('.stage')), story);
+  }
 }
 
 export default {
-  async 'a question keeps its table and no idle links, and its answer has the reason'(visits) {
-    const lesson = await presented(visits, 'raft?story=repair');
-    const { page } = lesson;
-    await clickUntil(lesson, 'PageDown', '.hall__question');
-    assert.ok(await lesson.inView('[data-role=logs] tbody'));
-    const idle = page.locator('.link .link__wire');
-    assert.deepEqual([...new Set(await idle.evaluateAll((all) => all.map((it) => getComputedStyle(it).opacity)))], ['0']);
-    await click(lesson, 'PageDown');
-    assert.match(await page.innerText('.hall__question [role=status]'), /In this run the answer is “no”\.\s+Voters first compare/);
-    assert.ok((await isWhole(page, '.hall__question')) && (await lesson.inView('[data-role=logs] tbody')));
-    assert.deepEqual(await findings(page), []);
+  async "a hall sees a question's table and reason, the longest summaries whole, and a card's links, times or chart"(visits) {
+    const lesson = await visits.visit({ ...HALL, path: '#/lesson/raft?story=repair' });
+    await lesson.page.keyboard.press('p');
+    await lesson.page.locator('.hall__lectern').waitFor();
+    await questionKeepsTable(lesson);
+    await longestSummariesFit(lesson);
+    await cardsShowTheirSubjects(lesson);
   },
 
-  async "a card has its system's links, its messages' times, no stale clock, and a large chart if it is about that"(visits) {
-    const lesson = await presented(visits, 'design?card=shop');
-    const { page } = lesson;
-    const open = async (query) => {
-      await lesson.reopen(`#/lesson/${query}&lecture=1`);
-      await page.locator('.hall__caption li').first().waitFor();
-    };
-    const wires = await page.locator('.link__wire').evaluateAll((all) => all.filter((it) => getComputedStyle(it).opacity === '1').length);
-    assert.equal(wires, 9);
-    assert.equal(await page.locator('[data-role=chart]').count(), 0);
-    await open('clock-sync?card=asked');
-    const words = await page.textContent('.stage');
-    assert.ok(words.includes('takes 10 ms') && words.includes('takes 70 ms') && !words.includes('clock −'), words);
-    await open('retry?story=storm&card=load');
-    assert.ok((await page.locator('[data-role=chart] svg').boundingBox()).height > HALL.height / 3);
-    assert.deepEqual(await findings(page), []);
-  },
-
-  async 'the longest summaries are three points on a slide of their own'(visits) {
-    for (const story of ['raft', 'members']) {
-      const lesson = await presented(visits, `raft?story=${story}&card=last`);
-      await clickUntil(lesson, 'PageDown', '.story__end');
-      const points = await lesson.page.locator(`${SLIDE} li`).allTextContents();
-      assert.equal(points.length, 3);
-      assert.deepEqual(points.join(' ').split(/\s+/), (await lesson.page.textContent('.story__end .prose')).trim().split(/\s+/));
-      assert.ok((await isWhole(lesson.page, SLIDE)) && !(await lesson.page.isVisible('.stage')), story);
-    }
-  },
-
-  async 'the link in a guide presents its lecture, which a clicker walks forwards and backwards'(visits) {
+  async "a clicker walks a guide's lecture forwards and backwards, and a course's from lesson to lesson until it is over"(visits) {
     const lesson = await visits.visit({ ...HALL, path: '#/guide/retry' });
     const { page } = lesson;
     const counter = (words) => `[data-role=counter]:text-is("${words}")`;
@@ -98,14 +107,11 @@ export default {
     await clickUntil(lesson, 'PageUp', counter('Story 1 of 3 · 7/8'));
     await page.reload();
     await page.locator(`.presenter ${counter('Story 1 of 3 · 7/8')}`).waitFor();
-  },
 
-  async 'a course is presented from lesson to lesson, and says when it is over'(visits) {
-    const lesson = await visits.visit({ ...HALL, path: '#/course?s=locks:redlock;retry:jitter&l=locks;retry&v=1' });
-    const { page } = lesson;
+    await lesson.follow('#/course?s=locks:redlock;retry:jitter&l=locks;retry&v=1');
     await page.getByRole('link', { name: 'Present its stories' }).click();
     await page.locator('[data-role=counter]', { hasText: 'Story 1 of 2' }).waitFor();
-    await lesson.reopen(page.url().replace(/.*#/, '#').replace('&lecture', '&card=last&lecture'));
+    await lesson.follow(page.url().replace(/.*#/, '#').replace('&lecture', '&card=last&lecture'));
     await page.locator('.hall__lectern').waitFor();
     await clickUntil(lesson, 'PageDown', '[data-role=counter]:has-text("Story 2 of 2")');
     assert.match(page.url(), /lesson\/retry\?story=jitter&lecture=course&course=/);
@@ -122,7 +128,6 @@ export default {
     await page.getByRole('link', { name: 'Present this lecture' }).click();
     assert.match(await page.innerText(`${SLIDE} h2`), /\?$/);
     assert.deepEqual(await findings(page), []);
-    await page.evaluate(() => globalThis.holdFrames());
     const shown = async () => [await page.innerText('main'), await page.getAttribute('[data-role=run]', 'data-playing')];
     for (let press = 0; !(await page.getByLabel('What followed').getByText('acceptors are left').isVisible()); press++) {
       assert.ok(press < 50, 'the last press of the playground is not reached');

@@ -22,14 +22,46 @@ function smallestLetters(page) {
   return page.locator(`${FIGURE} .stage text:visible`).evaluateAll(sizes).then((all) => Math.min(...all));
 }
 
-async function open(visits, query, options) {
-  const lesson = await visits.visit({ ...LAPTOP, path: `#/lesson/${query}`, ...options });
-  await lesson.page.locator(WHOLE).waitFor();
-  return lesson;
+async function cardPlaysAndKeepsPlace(lesson) {
+  const { page } = lesson;
+  await lesson.reopen('#/lesson/retry?read=lost.known-key');
+  await page.locator(WHOLE).waitFor();
+  const card = page.locator('[data-card=known-key]');
+  assert.ok(Math.abs((await top(card)) - SECTION_TOP_PX) < 10);
+  const [story, replay] = [0, 1].map((nth) => card.locator('[role=img]').nth(nth));
+  assert.match(await story.getAttribute('aria-label'), /charged\D*1×/);
+  const before = await height(page);
+  await card.getByRole('button', { name: /without a key/ }).click();
+  assert.match(await replay.getAttribute('aria-label'), /charged\D*2×/);
+  assert.deepEqual([await story.isVisible(), await replay.isVisible(), await height(page)], [false, true, before]);
+  await page.evaluate(() => scrollBy(0, -77));
+  await lesson.drawn();
+  const place = await top(card);
+  await card.getByRole('link', { name: /^Play from here/ }).click();
+  await page.locator('.story__step[data-story=known-key]').waitFor();
+  for (const come of [() => page.goBack(), () => page.reload()]) {
+    await come();
+    await page.locator(WHOLE).waitFor();
+    assert.equal(await top(card), place);
+  }
+  await lesson.show('story');
+  await page.reload();
+  await page.locator('[data-role=run]').waitFor();
+}
+
+async function courseHidesAndKeepsLinks(lesson) {
+  const { page } = lesson;
+  const course = 'hide=1&l=raft&v=1';
+  await lesson.follow(`#/lesson/raft?read=1&course=${course}`);
+  await page.locator(WHOLE).waitFor();
+  assert.deepEqual(await page.locator('.reader [data-story]').evaluateAll((all) => all.map((it) => it.dataset.story)), ['raft']);
+  assert.equal(await page.locator('.reader :is(.solutions, .reader__end details)').count(), 0);
+  const links = await page.locator('.reader a[href^="#/lesson"]:not(.prose *)').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
+  assert.ok(links.length > 20 && links.every((link) => link.endsWith(`course=${course}`)));
 }
 
 export default {
-  async 'every card has a figure, which is drawn when it is near and moves no text'(visits) {
+  async 'every card has a figure that is drawn when near and moves no text, and an address that Back and a reload return to'(visits) {
     const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/retry' });
     const { page } = lesson;
     await lesson.show('more');
@@ -57,35 +89,10 @@ export default {
     await page.emulateMedia({ media: 'screen' });
     await page.locator('.reader .answer[open]').first().waitFor({ state: 'detached' });
     await page.waitForFunction((before) => document.documentElement.scrollHeight === before, before);
+    await cardPlaysAndKeepsPlace(lesson);
   },
 
-  async 'a card has an address, plays from there, and Back and a reload return to the place'(visits) {
-    const lesson = await open(visits, 'retry?read=lost.known-key');
-    const { page } = lesson;
-    const card = page.locator('[data-card=known-key]');
-    assert.ok(Math.abs((await top(card)) - SECTION_TOP_PX) < 10);
-    const [story, replay] = [0, 1].map((nth) => card.locator('[role=img]').nth(nth));
-    assert.match(await story.getAttribute('aria-label'), /charged\D*1×/);
-    const before = await height(page);
-    await card.getByRole('button', { name: /without a key/ }).click();
-    assert.match(await replay.getAttribute('aria-label'), /charged\D*2×/);
-    assert.deepEqual([await story.isVisible(), await replay.isVisible(), await height(page)], [false, true, before]);
-    await page.evaluate(() => scrollBy(0, -77));
-    await lesson.drawn();
-    const place = await top(card);
-    await card.getByRole('link', { name: /^Play from here/ }).click();
-    await page.locator('.story__step[data-story=known-key]').waitFor();
-    for (const come of [() => page.goBack(), () => page.reload()]) {
-      await come();
-      await page.locator(WHOLE).waitFor();
-      assert.equal(await top(card), place);
-    }
-    await lesson.show('story');
-    await page.reload();
-    await page.locator('[data-role=run]').waitFor();
-  },
-
-  async 'it opens at the story that the reader came from, has that address, and begins with the rules on one screen'(visits) {
+  async 'it opens at the address of the story that was left, has the rules on one screen, and hides what a course hides'(visits) {
     const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/raft?story=reads' });
     const { page } = lesson;
     await lesson.show('more');
@@ -98,10 +105,12 @@ export default {
     assert.equal(await page.locator('[data-role=rounds] [role=img]').last().getAttribute('aria-label'), 'S1 → C1');
     await lesson.show('story');
     assert.match(page.url(), /raft\?story=reads$/);
+    await courseHidesAndKeepsLinks(lesson);
   },
 
   async 'an answer unfolds its explanation, on a phone, in Chinese and dark, and axe finds nothing'(visits) {
-    const { page } = await open(visits, 'retry?read=lost.lost-reply', { ...PHONE, lang: 'zh', theme: 'dark' });
+    const { page } = await visits.visit({ ...PHONE, lang: 'zh', theme: 'dark', path: '#/lesson/retry?read=lost.lost-reply' });
+    await page.locator(WHOLE).waitFor();
     const question = page.locator('[data-card=lost-reply] + .reader__question');
     await question.getByRole('button').first().tap();
     assert.match(await question.locator('.answer[open]').innerText(), /不太对。/);
@@ -110,14 +119,5 @@ export default {
     assert.ok((await smallestLetters(page)) >= 12.95);
     await page.evaluate(() => scrollTo(0, 0));
     assert.deepEqual(await findings(page), []);
-  },
-
-  async 'it hides the stories and solutions that a course hides, and its links stay in the course'(visits) {
-    const course = 'hide=1&l=raft&v=1';
-    const { page } = await open(visits, `raft?read=1&course=${course}`);
-    assert.deepEqual(await page.locator('.reader [data-story]').evaluateAll((all) => all.map((it) => it.dataset.story)), ['raft']);
-    assert.equal(await page.locator('.reader :is(.solutions, .reader__end details)').count(), 0);
-    const links = await page.locator('.reader a[href^="#/lesson"]:not(.prose *)').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
-    assert.ok(links.length > 20 && links.every((link) => link.endsWith(`course=${course}`)));
   },
 };

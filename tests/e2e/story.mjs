@@ -3,112 +3,172 @@
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
-import { AT_START, INSPECTING } from './browser.mjs';
+import { AT_START, LAPTOP, PHONE } from './browser.mjs';
 import { tagged } from './tags.mjs';
 
 const CARD = '.story__step[data-story]';
 
+async function keepsInspector({ page }) {
+  const way = page.locator('[data-role=inside]');
+  assert.equal(await way.getAttribute('aria-expanded'), 'false');
+  assert.equal(await page.locator('.inspector').count(), 0);
+  await way.click();
+  await page.locator('#panel-state table').first().waitFor();
+  await page.reload();
+  await page.locator('#panel-state table').first().waitFor();
+  await page.keyboard.press('i');
+  await page.waitForFunction(() => !document.querySelector('.inspector'));
+}
+
+async function survivesDiscarding(lesson) {
+  await lesson.menu((await lesson.toLeader()).id, 'Crash');
+  await lesson.loaded();
+  const { digest } = await lesson.pause();
+  await lesson.page.evaluate(() => {
+    document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
+    // A discarded tab gets no further event, so later writes must not count.
+    Storage.prototype.setItem = () => {};
+  });
+  await lesson.page.reload();
+  await lesson.until({ digest });
+}
+
+async function timersRunOut(lesson, words) {
+  const { page } = lesson;
+  assert.match(await page.locator(CARD).innerText(), words);
+  const times = await page.locator('.timer__left').allTextContents();
+  assert.equal(times.length, 5);
+  for (const time of times) assert.match(time, /^[\d.]+ m?s$/);
+  const left = () => page.locator('.arc').evaluateAll((all) => all.map((arc) => parseFloat(arc.getAttribute('stroke-dasharray'))));
+  const before = await left();
+  const { step } = await lesson.status();
+  await page.keyboard.press('ArrowRight');
+  await lesson.until({ step: step + 1 });
+  const shorter = (await left()).filter((part, k) => part < before[k]);
+  assert.ok(shorter.length >= before.length - 1, 'all but that of the timer that has just run out are shorter');
+}
+
+async function wordAndLeaderPoint({ page }, leader) {
+  const word = page.locator('.story__step .w-leader').first();
+  await word.hover();
+  const named = page.locator('.node.named');
+  await named.waitFor();
+  assert.equal(await named.count(), 1);
+  assert.equal(await named.locator('[data-pick]').getAttribute('data-pick'), leader.id);
+  await page.locator('.story__step h2').hover();
+  await page.waitForFunction(() => !document.querySelector('.named'));
+  await page.locator('[data-role=crowned] .node__hit').hover();
+  await page.locator('.lesson__story[data-named~=leader]').waitFor();
+  const marked = await word.evaluate((it) => getComputedStyle(it).backgroundColor);
+  assert.notEqual(marked, 'rgba(0, 0, 0, 0)', 'the word is marked in the text');
+  assert.deepEqual(await findings(page), []);
+}
+
+async function promptHidesAnswer({ page }) {
+  const prompt = page.locator('.prompt');
+  assert.match(await prompt.locator('h3').innerText(), /^Why .*\?$/);
+  const answer = prompt.locator('.answer .prose');
+  assert.equal(await answer.isVisible(), false);
+  await prompt.locator('summary').click();
+  assert.match(await answer.innerText(), /leader/);
+  assert.deepEqual(await findings(page), []);
+}
+
+/** Waits until the beginning of something is where it can be read. */
+function beginsInView(page, selector) {
+  return page.waitForFunction((selector) => {
+    const found = document.querySelector(selector);
+    const { x, y, width } = found.getBoundingClientRect();
+    return found.contains(document.elementFromPoint(x + width / 2, y + 4));
+  }, selector);
+}
+
+/** Goes from the card `timeout` through its question. `labels` are those of Continue before the question and at it. */
+async function throughQuestion({ page }, labels, answer) {
+  const next = page.locator('.story__onward');
+  assert.equal(await page.locator('.predict').count(), 0);
+  await beginsInView(page, '.story__step h2');
+  assert.equal(await next.innerText(), labels[0]);
+  await next.click();
+  await beginsInView(page, '.predict h2');
+  assert.equal(await page.locator(CARD).isVisible(), false, 'it takes the place of the card');
+  assert.equal(await page.locator('.notes .pin:visible').count(), 0, 'whose numbers go with it');
+  assert.equal(await next.innerText(), labels[1]);
+  await answer();
+  await beginsInView(page, '.predict [role=status] p');
+  await page.locator('.predict__go').click();
+  await page.locator('.predict').waitFor({ state: 'detached' });
+}
+
 export default {
-  async 'Reload, Back and Forward come back to the moment where one was'(visits) {
+  async 'Reload, Back and Forward come back to the moment and the inspector as they were, and a discarded tab to its run'(visits) {
     const lesson = await visits.visit(AT_START);
     const { page } = lesson;
     const start = await lesson.status();
-    const stands = async (digest) => {
-      await page.waitForFunction((digest) => document.querySelector('[data-role=run]')?.dataset.digest === digest, digest);
-    };
+    await keepsInspector(lesson);
     await lesson.toLeader();
     const card = await page.locator(CARD).getAttribute('data-story');
     const { digest } = await lesson.status();
     assert.notEqual(digest, start.digest);
     await page.reload();
-    await stands(digest);
+    await lesson.until({ digest });
     assert.equal(await page.locator(CARD).getAttribute('data-story'), card);
+    assert.equal(await page.getAttribute('[data-role=inside]', 'aria-expanded'), 'false');
+    assert.deepEqual(await findings(page), []);
     await lesson.toMap();
     await page.locator('.map .tile__link[href$="/raft"]').click();
-    await stands(start.digest);
+    await lesson.until({ digest: start.digest });
     await page.goBack();
     await page.locator('.map').waitFor();
     await page.goBack();
-    await stands(digest);
+    await lesson.until({ digest });
     await page.goForward();
     await page.locator('.map').waitFor();
     await page.goForward();
-    await stands(start.digest);
+    await lesson.until({ digest: start.digest });
+    await survivesDiscarding(lesson);
   },
 
-  async 'a word and what it names on the stage point at each other'(visits) {
-    for (const lang of ['en', 'zh']) {
-      const lesson = await visits.visit({ ...AT_START, lang });
-      const { page } = lesson;
-      const leader = await lesson.toLeader();
-      const word = page.locator('.story__step .w-leader').first();
-      await word.hover();
-      const named = page.locator('.node.named');
-      await named.waitFor();
-      assert.equal(await named.count(), 1);
-      assert.equal(await named.locator('[data-pick]').getAttribute('data-pick'), leader.pick ?? (await page.locator('[data-role=crowned] [data-pick]').getAttribute('data-pick')));
-      await page.locator('.story__step h2').hover();
-      await page.waitForFunction(() => !document.querySelector('.named'));
-      await page.locator('[data-role=crowned] .node__hit').hover();
-      const story = page.locator('.lesson__story[data-named~=leader]');
-      await story.waitFor();
-      const marked = await word.evaluate((it) => getComputedStyle(it).backgroundColor);
-      assert.notEqual(marked, 'rgba(0, 0, 0, 0)', 'the word is marked in the text');
-      assert.deepEqual(await findings(page), []);
-    }
-  },
-
-  async 'the messages on the stage say what they are'(visits) {
-    for (const [lang, words] of [['en', /heartbeat|vote|append/], ['zh', /心跳|票|追加/]]) {
-      const lesson = await visits.visit({ ...AT_START, lang });
-      await lesson.toLeader();
-      const said = await lesson.page.locator('.messages .message__words').allTextContents();
-      assert.ok(said.length > 0, 'messages are on their way');
-      for (const one of said) assert.match(one, words);
-    }
-  },
-
-  async 'the inspector is closed at first, and then stays as it was left'(visits) {
-    const lesson = await visits.visit(AT_START);
+  async 'timers and messages say what they are, a word and its node point at each other, and Help has the legend'(visits) {
+    const lesson = await visits.visit({ ...AT_START, lang: 'zh' });
     const { page } = lesson;
-    const way = page.locator('[data-role=inside]');
-    assert.equal(await way.getAttribute('aria-expanded'), 'false');
-    assert.equal(await page.locator('.inspector').count(), 0);
-    await way.click();
-    await page.locator('#panel-state table').first().waitFor();
-    await page.reload();
-    await page.locator('#panel-state table').first().waitFor();
-    await page.keyboard.press('i');
-    await page.waitForFunction(() => !document.querySelector('.inspector'));
-    await page.reload();
-    await way.waitFor();
-    assert.equal(await way.getAttribute('aria-expanded'), 'false');
-    assert.deepEqual(await findings(page), []);
-  },
-
-  async 'the bars of timers run out, and say how much time is left'(visits) {
-    for (const [lang, words] of [['en', /timer/], ['zh', /定时器/]]) {
-      const lesson = await visits.visit({ ...AT_START, lang });
-      assert.match(await lesson.page.locator(CARD).innerText(), words);
-      const times = await lesson.page.locator('.timer__left').allTextContents();
-      assert.equal(times.length, 5);
-      for (const time of times) assert.match(time, /^[\d.]+ m?s$/);
-      const left = () => lesson.page.locator('.arc').evaluateAll((all) => all.map((arc) => parseFloat(arc.getAttribute('stroke-dasharray'))));
-      const before = await left();
-      const { step } = await lesson.status();
-      await lesson.page.keyboard.press('ArrowRight');
-      await lesson.until({ step: step + 1 });
-      const shorter = (await left()).filter((part, k) => part < before[k]);
-      assert.ok(shorter.length >= before.length - 1, 'all but that of the timer that has just run out are shorter');
+    for (const [lang, timer, messages] of [['zh', /定时器/, /心跳|票|追加/], ['en', /timer/, /heartbeat|vote|append/]]) {
+      if (lang === 'en') {
+        await page.$eval('[data-role=language]', (it) => it.click());
+        await page.locator('html[lang=en]').waitFor();
+        await lesson.follow('#/lesson/raft?story=raft');
+      }
+      await timersRunOut(lesson, timer);
+      const leader = await lesson.toLeader();
+      const said = await page.locator('.messages .message__words').allTextContents();
+      assert.ok(said.length > 0, 'messages are on their way');
+      for (const one of said) assert.match(one, messages);
+      await wordAndLeaderPoint(lesson, leader);
     }
+    await page.setViewportSize({ width: 1024, height: 800 });
+    await lesson.press('Help');
+    const legend = page.locator('dialog .legend');
+    assert.match(await legend.innerText(), /A timer[^]*Solid[^]*Dashed/);
+    assert.ok(await legend.evaluate((it) => it.scrollHeight <= it.clientHeight + 1), 'the legend is whole');
   },
 
-  async 'the last card of Raft sums up, offers tasks and restarts the story'(visits) {
-    const lesson = await visits.visit({ ...AT_START, clock: true });
+  async 'the stage and Continue keep their places through Raft, whose cards ask why, sum up and offer tasks'(visits) {
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP });
     const { page } = lesson;
     await lesson.unasked();
-    await lesson.toCard('heal');
-    await lesson.onward();
+    await lesson.toCard('timeout');
+    const boxes = () => Promise.all(['.stage', '.story__onward'].map((part) => page.locator(part).boundingBox()));
+    const before = await boxes();
+    for (const card of ['leader', 'write', 'commit', 'crash', 'reelect', 'rivals', 'heal', null]) {
+      await lesson.toCard(card);
+      assert.deepEqual(await boxes(), before, card ?? 'the end');
+      if (card === 'commit') await promptHidesAnswer(lesson);
+      if (card === 'crash') assert.equal(await page.locator('.prompt').count(), 0);
+    }
+    await lesson.lookInside();
+    assert.deepEqual(await boxes(), before, 'the inspector');
+    await lesson.lookInside(false);
+
     const end = page.locator('.story__end');
     assert.match(await end.innerText(), /What you can defend now[^]*Task: [^]*Task: [^]*Build the rule: [^]*Next lesson: /);
     assert.match(await page.locator('.story__onward').innerText(), /^Next story: /);
@@ -123,9 +183,8 @@ export default {
     await page.waitForFunction(() => document.querySelector('.story__step')?.dataset.story === 'boot');
   },
 
-  'the keys of a clicker drive it in Chinese on a phone, and go back': tagged(['brief'], async (visits) => {
-    const path = '#/lesson/raft';
-    const lesson = await visits.visit({ ...AT_START, path, lang: 'zh', width: 390, height: 844, touch: true, clock: true });
+  'in Chinese on a phone, a clicker drives it and goes back, a question waits for its card, and a word is tapped': tagged(['brief'], async (visits) => {
+    const lesson = await visits.visit({ ...AT_START, ...PHONE, lang: 'zh' });
     const { page } = lesson;
     await lesson.unasked();
     assert.ok(await page.locator('.story__onward').isVisible(), 'Continue is in view');
@@ -138,42 +197,32 @@ export default {
     assert.equal(await lesson.onward('Space'), second);
     assert.equal((await lesson.status()).digest, digest, 'what was known is played again');
     assert.equal(await page.locator('.branches button').count(), 0, 'and nothing branched');
+
+    await lesson.follow('#/lesson/raft?story=raft');
+    await lesson.toCard('timeout');
+    await throughQuestion(lesson, ['看问题', '跳过此题'], () => page.locator('.predict__options button').last().click());
+    await lesson.finishAnimation();
+    const named = page.locator('.named[data-role=crowned]');
+    assert.equal(await named.count(), 0);
+    await page.locator('.story__step .w-leader').first().tap();
+    await lesson.skip(1_000);
+    assert.equal(await named.count(), 1, 'the highlight outlasts the touch');
   }),
 
-  async 'a question waits for the card that comes with it, and Continue leads to it before it passes it over'(visits) {
-    for (const size of [{ width: 1366, height: 768 }, { width: 390, height: 844, touch: true }]) {
-      const lesson = await visits.visit({ ...AT_START, ...size, clock: true });
-      const { page } = lesson;
-      const next = page.locator('.story__onward');
-      /** Whether the beginning of something is where it can be read. */
-      const inView = (selector) =>
-        page.waitForFunction((selector) => {
-          const found = document.querySelector(selector);
-          const { x, y, width } = found.getBoundingClientRect();
-          const seen = document.elementFromPoint(x + width / 2, y + 4);
-          return found.contains(seen);
-        }, selector);
-      await lesson.toCard('timeout');
-      assert.equal(await page.locator('.predict').count(), 0);
-      await inView('.story__step h2');
-      assert.equal(await next.innerText(), 'To the question');
-      await next.click();
-      await inView('.predict h2');
-      assert.equal(await page.locator(CARD).isVisible(), false, 'it takes the place of the card');
-      assert.equal(await page.locator('.notes .pin:visible').count(), 0, 'whose numbers go with it');
-      assert.equal(await next.innerText(), 'Skip the question');
-      await page.locator('.predict__options button').last().click();
-      await inView('.predict [role=status] p');
-      await page.locator('.predict__go').click();
-      await page.locator('.predict').waitFor({ state: 'detached' });
-    }
-  },
-
-  async 'what keeps the story from going on is said, and can be repaired'(visits) {
-    const lesson = await visits.visit({ ...AT_START, clock: true });
+  async 'it waits at a question, which a click on a server answers, and at a fault, which can be repaired'(visits) {
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP });
     const { page } = lesson;
+    await lesson.toCard('timeout');
+    let right;
+    await throughQuestion(lesson, ['To the question', 'Skip the question'], async () => {
+      await page.locator('.node', { hasText: 'candidate' }).locator('[data-pick]').click();
+      right = await page.locator('.option--right').innerText();
+      assert.equal(await page.locator('.menu, .option--wrong, .option--guessed').count(), 0);
+    });
+    await lesson.finishAnimation();
+    assert.equal((await lesson.leader()).name, right);
+
     await lesson.unasked();
-    await lesson.toLeader();
     for (let crash = 0; crash < 3; crash++) {
       const leader = await lesson.leader();
       const thing = leader ? lesson.thing(leader.id) : page.locator('.nodes .node:not(.node--down) [data-pick]').first();
@@ -187,65 +236,41 @@ export default {
     await lesson.skipTo('.story__step:not([data-story=crash])');
   },
 
-  async 'space goes on wherever the mouse was last'(visits) {
-    const lesson = await visits.visit(INSPECTING);
+  async 'when a property breaks time stops and the stage says what happened, unless that is switched off'(visits) {
+    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/raft?show=variant.vote-not-persisted', lang: 'zh' });
     const { page } = lesson;
-    await lesson.unasked();
-    for (const press of [() => lesson.tab('Checks').click(), () => lesson.tab('Story').click()]) {
-      await press();
-      await page.keyboard.press('Space');
-      await lesson.until({ playing: true });
-      await page.keyboard.press('Space');
-      await lesson.until({ playing: false });
-    }
-    await lesson.show('tasks');
-    const pace = (await lesson.unfold('menu')).locator('.transport__pace');
-    await pace.click();
-    await page.keyboard.press('Escape');
-    await pace.selectOption({ index: 2 });
-    await page.keyboard.press('Space');
-    await lesson.until({ playing: true });
-  },
-
-  async 'when a property breaks time stops, and the stage says what happened'(visits) {
-    for (const lang of ['en', 'zh']) {
-      const path = '#/lesson/raft?show=variant.vote-not-persisted';
-      const lesson = await visits.visit({ ...AT_START, path, lang, clock: true });
-      const { page } = lesson;
-      const tag = page.locator('.on-purpose');
-      assert.match(await tag.innerText(), lang === 'en' ? /Broken on purpose: / : /故意出错：/);
-      await page.locator('.bar__warning').waitFor();
-      await lesson.fastest();
-      await page.locator('.banner .btn--primary').click();
-      const climax = page.locator('.climax');
-      await lesson.skipTo('.climax');
-      const { step } = await lesson.until({ playing: false });
-      assert.match(await climax.innerText(), /S\d/, 'it names who did it');
-      assert.ok((await page.locator('.node--guilty').count()) > 0, 'who did it is ringed');
-      assert.deepEqual(await findings(page), []);
-      // Back to before it, and there again.
-      await climax.getByRole('button').nth(1).click();
-      await climax.waitFor({ state: 'detached' });
-      await page.locator('.transport__play').click();
-      await lesson.skipTo('.climax');
-      assert.equal((await lesson.until({ playing: false })).step, step);
-      await climax.getByRole('button').first().click();
-      await page.locator('.why').waitFor();
-      await climax.locator('.btn--primary').click();
-      await climax.waitFor({ state: 'detached' });
-      await lesson.until({ playing: true });
-      await page.close();
-    }
-  },
-
-  async 'whoever searches can let a run go on where a property breaks'(visits) {
-    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/raft?show=variant.vote-not-persisted' });
-    const { page } = lesson;
-    await lesson.using(page.locator('.story__stops input'), (it) => it.uncheck());
+    assert.match(await page.locator('.on-purpose').innerText(), /故意出错：/);
+    await page.locator('.bar__warning').waitFor();
     await lesson.fastest();
     await page.locator('.banner .btn--primary').click();
-    await page.locator('[data-role=inside] .tabs__alarm').waitFor();
-    assert.equal(await page.locator('.climax').count(), 0);
+    const climax = page.locator('.climax');
+    await lesson.skipTo('.climax');
+    const { step } = await lesson.until({ playing: false });
+    assert.match(await climax.innerText(), /S\d/, 'it names who did it');
+    assert.ok((await page.locator('.node--guilty').count()) > 0, 'who did it is ringed');
+    assert.deepEqual(await findings(page), []);
+    // Back to before it, and there again.
+    await climax.getByRole('button').nth(1).click();
+    await climax.waitFor({ state: 'detached' });
+    await page.locator('.transport__play').click();
+    await lesson.skipTo('.climax');
+    assert.equal((await lesson.until({ playing: false })).step, step);
+    await climax.getByRole('button').first().click();
+    await page.locator('.why').waitFor();
+    await climax.locator('.btn--primary').click();
+    await climax.waitFor({ state: 'detached' });
     await lesson.until({ playing: true });
+
+    await lesson.pause();
+    await lesson.lookInside(false);
+    await page.locator('.timeline__track[role=slider]').press('Home');
+    await lesson.until({ step: 0 });
+    await lesson.using(page.locator('.story__stops input'), (it) => it.uncheck());
+    await page.locator('.transport__play').click();
+    await lesson.skipTo('[data-role=inside] .tabs__alarm');
+    await lesson.skip(200);
+    assert.equal(await climax.count(), 0);
+    const after = await lesson.status();
+    assert.ok(after.playing && after.step > step, 'the run goes on');
   },
 };

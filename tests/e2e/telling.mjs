@@ -7,22 +7,6 @@ import { AT_START, LAPTOP } from './browser.mjs';
 
 const STANDS = '[data-role=run][data-playing=false]';
 
-/** For each of these lessons, a card that offers "Replay without …". */
-const REPLAYS = { raft: 'leader', paxos: 'inherit', voting: 'pass-on', 'consistent-hashing': 'newcomer' };
-
-function open(visits, name) {
-  return visits.visit({ ...AT_START, ...LAPTOP, path: `#/lesson/${name}`, clock: true, calm: true });
-}
-
-async function atCard(visits, name, card) {
-  const lesson = await open(visits, name);
-  await lesson.unasked();
-  // The first story of Voting has no replay.
-  if (name === 'voting') await lesson.using(lesson.page.locator('.tracks button').nth(1), (it) => it.click());
-  await lesson.toCard(card);
-  return lesson;
-}
-
 /**
  * Presses Continue, and returns each state of the story's column until the run stops: `card` is the visible card, and
  * `told` the numbers of its visible sentences, such as '12'.
@@ -66,85 +50,57 @@ async function replayWithout(lesson) {
   return outcomes;
 }
 
+async function showAgain(lesson) {
+  const before = await lesson.status();
+  await lesson.page.locator('[data-role=again]').click();
+  assert.ok((await lesson.until({ playing: true })).step < before.step);
+  await lesson.skipTo(STANDS);
+  assert.deepEqual(await lesson.status(), before);
+  assert.equal(await lesson.page.locator('.branch').count(), 1, 'nothing branched');
+}
+
 const solved = (page) => page.evaluate(() => localStorage.getItem('netsplit.solved.retry'));
 
-const replays = Object.entries(REPLAYS).map(([name, card]) => ({
-  async [`${name}: a replay without something ends otherwise, and leads back`](visits) {
-    await replayWithout(await atCard(visits, name, card));
-  },
-}));
+async function chargeTwiceFromSetUp(lesson) {
+  const { page } = lesson;
+  await lesson.show('tasks');
+  await page.locator('.task[data-id=charged-twice] .task__fit button').click();
+  await page.locator('.task--asked[data-id=charged-twice]').waitFor();
+  await lesson.request();
+  await lesson.until({ playing: true });
+  await page.locator('[data-tool=drop]').click();
+  const reply = '[data-pick^=message][aria-label*="→ C1"]';
+  await lesson.skipTo(reply);
+  // While the tool Drop is chosen, a message waits halfway along its link.
+  await lesson.skip(1_000);
+  await page.locator(reply).click({ force: true });
+  await lesson.skipTo('.climax');
+  assert.match(await solved(page), /charged-twice/);
+}
 
-const told = {
-  async 'the title of a card comes before its events, and its sentences in their order'(visits) {
-    const { page } = await atCard(visits, 'retry', 'lost-reply');
+export default {
+  async 'a card plays again and tells its title before its sentences; charging twice solves a task by hand, but not in a replay'(visits) {
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry', calm: true });
+    const { page } = lesson;
+    await lesson.unasked();
+    await lesson.toCard('retry');
+    await showAgain(lesson);
+
+    await lesson.toCard('lost-reply');
     const seen = await sights(page);
     assert.deepEqual([...new Set(seen.map(({ card }) => card))], ['known-key']);
     const shown = seen.map((sight) => sight.told);
     assert.deepEqual([shown[0], shown.at(-1)], ['', '123']);
     assert.ok(shown.length > 2, `they do not come all at once: ${shown}`);
     assert.deepEqual(shown, ['', '1', '12', '123'].filter((part) => shown.includes(part)));
-  },
 
-  async 'a question holds back the title that would answer it'(visits) {
-    const lesson = await open(visits, 'retry');
-    const { page } = lesson;
-    await lesson.toCard('crash');
-    const seen = await sights(page);
-    await page.locator('.predict', { hasText: 'What will the customer be told?' }).waitFor();
-    assert.deepEqual([...new Set(seen.map(({ card }) => card))], [null]);
-    await page.locator('.predict__options button').first().click();
-    await page.locator('.predict__go').click();
-    await page.locator('.story__step[data-story=backup] h2').waitFor();
-  },
-
-  async 'Show it again plays the card once more, to the same digest'(visits) {
-    const lesson = await atCard(visits, 'retry', 'retry');
-    const before = await lesson.status();
-    await lesson.page.locator('[data-role=again]').click();
-    assert.ok((await lesson.until({ playing: true })).step < before.step);
-    await lesson.skipTo(STANDS);
-    assert.deepEqual(await lesson.status(), before);
-    assert.equal(await lesson.page.locator('.branch').count(), 1, 'nothing branched');
-  },
-
-  async 'Replay without a key shows both outcomes, solves no task, and leads back'(visits) {
-    const lesson = await atCard(visits, 'retry', 'known-key');
     const [withKey, without] = await replayWithout(lesson);
     assert.equal(withKey, 'customer charged 1×');
     assert.match(without, /^customer charged [2-9]×$/);
-    assert.equal(await solved(lesson.page), null);
-  },
+    assert.equal(await solved(page), null);
 
-  async 'a click on a server answers which server it will be'(visits) {
-    const lesson = await open(visits, 'raft');
-    const { page } = lesson;
-    await lesson.toCard('timeout');
-    await lesson.button('To the question').click();
-    await page.locator('.node', { hasText: 'candidate' }).locator('[data-pick]').click();
-    const right = await page.locator('.option--right').innerText();
-    assert.equal(await page.locator('.menu, .option--wrong, .option--guessed').count(), 0);
-    await page.locator('.predict__go').click();
-    await lesson.skipTo(STANDS);
-    assert.equal((await lesson.leader()).name, right);
-  },
-
-  async 'a customer can be charged twice from Set up, without a dead end'(visits) {
-    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry', clock: true });
-    const { page } = lesson;
-    await lesson.show('tasks');
-    await page.locator('.task[data-id=charged-twice] .task__fit button').click();
-    await page.locator('.task--asked[data-id=charged-twice]').waitFor();
-    await lesson.request();
-    await lesson.until({ playing: true });
-    await page.locator('[data-tool=drop]').click();
-    const reply = '[data-pick^=message][aria-label*="→ C1"]';
-    await lesson.skipTo(reply);
-    // While the tool Drop is chosen, a message waits halfway along its link.
-    await lesson.skip(1_000);
-    await page.locator(reply).click({ force: true });
-    await lesson.skipTo('.climax');
-    assert.match(await solved(page), /charged-twice/);
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
+    await lesson.follow('#/lesson/retry?story=lost');
+    await chargeTwiceFromSetUp(lesson);
   },
 };
-
-export default Object.assign(told, ...replays);

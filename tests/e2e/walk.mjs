@@ -138,7 +138,7 @@ function assertLegible(id, rows, isThorough) {
 
 /** Walks every story of a lesson, in one visit. Only the thorough walk plays them at their own speed. */
 export async function walkStories(visits, { id, stories }, { isThorough = false } = {}) {
-  const lesson = await visits.visit({ ...LAPTOP, path: `#/lesson/${id}`, clock: true, calm: true, before: PREPARE });
+  const lesson = await visits.visit({ ...LAPTOP, path: `#/lesson/${id}`, calm: true, before: PREPARE });
   const { page } = lesson;
   await lesson.unasked();
   await page.locator('.story__onward').waitFor();
