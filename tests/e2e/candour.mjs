@@ -7,12 +7,19 @@ import { AT_START, INSPECTING, LAPTOP, PHONE } from './browser.mjs';
 import { LESSONS } from './lessons.mjs';
 import { isInFull } from './turns.mjs';
 
-/** Plays the lesson Retry until the customer is charged twice. */
-async function chargedTwice(visits, options) {
-  const lesson = await visits.visit({ ...AT_START, ...LAPTOP, ...options, path: '#/lesson/retry?show=task.charged-twice', clock: true });
-  await lesson.page.locator('.banner .btn--primary').click();
+/** Plays the lesson Retry until the customer is charged twice, and asks why. */
+async function assertAnnounced(lesson, { lang, headline, reasons, lost }) {
+  const { page } = lesson;
+  await lesson.revisit(`#/lesson/retry?show=task.charged-twice&lang=${lang}`);
+  await page.locator('.banner .btn--primary').click();
   await lesson.skipTo('.climax');
-  return lesson;
+  assert.match(await page.locator('.climax h2').innerText(), headline);
+  await page.locator('.climax button').first().click();
+  assert.match(await page.locator('.why__reasons').innerText(), reasons);
+  assert.ok((await page.locator('.why__reasons li').count()) <= 5);
+  assert.match(await page.locator('.why__chain').textContent(), lost);
+  const [inspector, close, wide, why] = await Promise.all(['.lesson__inspector', '.inside', '.wide', '.why'].map((it) => page.locator(it).boundingBox()));
+  assert.ok(wide.y >= inspector.y && wide.x >= close.x + close.width && wide.y + wide.height <= why.y, '"Wide view" has a place of its own');
 }
 
 /** The texts of the names in the State tab that are cut, and of the tabs that are cut or touch the next one. */
@@ -31,23 +38,7 @@ function cramped(page) {
 }
 
 export default {
-  async 'a double charge is announced as broken, and Why? has the lost reply'(visits) {
-    for (const [lang, headline, reasons, lost] of [
-      ['en', /^Broken: /, /from S to C1 is lost[^]*charges 5/, /charges 5[^]*lost from S to C1/],
-      ['zh', /^被违反：/, /丢失[^]*扣款 5/, /扣款 5[^]*消息丢失/],
-    ]) {
-      const { page } = await chargedTwice(visits, { lang });
-      assert.match(await page.locator('.climax h2').innerText(), headline);
-      await page.locator('.climax button').first().click();
-      assert.match(await page.locator('.why__reasons').innerText(), reasons);
-      assert.ok((await page.locator('.why__reasons li').count()) <= 5);
-      assert.match(await page.locator('.why__chain').textContent(), lost);
-      const [inspector, close, wide, why] = await Promise.all(['.lesson__inspector', '.inside', '.wide', '.why'].map((it) => page.locator(it).boundingBox()));
-      assert.ok(wide.y >= inspector.y && wide.x >= close.x + close.width && wide.y + wide.height <= why.y, '"Wide view" has a place of its own');
-    }
-  },
-
-  async 'a task that was set up comes first, stays so, and is not covered by the requests'(visits) {
+  async 'a task that was set up stays first and uncovered, and its double charge is announced as broken, with the lost reply under Why?'(visits) {
     const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry' });
     const { page } = lesson;
     await lesson.tab('Tasks').click();
@@ -59,16 +50,22 @@ export default {
     assert.equal(await page.locator('.task:visible').count(), 1);
     assert.ok((await (await lesson.tray()).boundingBox()).x >= 360);
     assert.ok(await lesson.inView(`${current} > h2`));
+
+    await assertAnnounced(lesson, { lang: 'en', headline: /^Broken: /, reasons: /from S to C1 is lost[^]*charges 5/, lost: /charges 5[^]*lost from S to C1/ });
+    await assertAnnounced(lesson, { lang: 'zh-CN', headline: /^被违反：/, reasons: /丢失[^]*扣款 5/, lost: /扣款 5[^]*消息丢失/ });
   },
 
   async 'no lesson cuts a name or a tab inside, or describes a node by its name alone'(visits) {
+    const ids = LESSONS.map(({ id }) => id).filter((id) => isInFull(id));
     for (const screen of [{ ...LAPTOP, lang: 'en' }, { ...PHONE, lang: 'zh' }]) {
-      const lesson = await visits.visit({ ...INSPECTING, ...screen });
+      const lesson = await visits.visit({ ...INSPECTING, ...screen, path: `#/lesson/${ids[0]}` });
       const { page } = lesson;
-      for (const { id } of LESSONS.filter(({ id }) => isInFull(id))) {
+      for (const id of ids) {
         const last = await page.waitForSelector('[data-role=run]');
-        await page.evaluate((id) => (location.hash = `#/lesson/${id}`), id);
-        await page.waitForFunction((last) => !last.isConnected, last);
+        if (id !== ids[0]) {
+          await page.evaluate((id) => (location.hash = `#/lesson/${id}`), id);
+          await page.waitForFunction((last) => !last.isConnected, last);
+        }
         if (screen.touch) await lesson.lookInside();
         await page.locator('.state__table').first().waitFor();
         assert.deepEqual(await cramped(page), [], id);

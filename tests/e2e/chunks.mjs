@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { APP } from './browser.mjs';
 import { netsplit } from './cli.mjs';
 
 const TOP = join(import.meta.dirname, '../..');
@@ -56,12 +57,12 @@ export default {
     }
   },
 
-  async 'from lesson to lesson and home no page is loaded again'(visits) {
+  async 'from lesson to lesson and home no page is loaded again, and pointing at a tile fetches its lesson ahead'(visits) {
     const { page } = await visits.visit(SETTLED);
     await mark(page);
     const names = asked(page);
     await waitForLesson(page, 'Raft');
-    for (const [id, title] of [['paxos', 'Paxos'], ['retry', 'Retry'], ['voting', 'Voting'], ['consistent-hashing', 'Consistent hashing']]) {
+    for (const [id, title] of [['paxos', 'Paxos'], ['retry', 'Retry'], ['consistent-hashing', 'Consistent hashing']]) {
       await go(page, `#/lesson/${id}`);
       await waitForLesson(page, title);
     }
@@ -69,79 +70,73 @@ export default {
     await page.locator('.glimpse .stage__svg').waitFor();
     await page.locator('.map .tile__link', { hasText: 'Paxos' }).click();
     await waitForLesson(page, 'Paxos');
-    assert.ok(await isMarked(page), 'it is the same page');
-    assert.deepEqual(names, ['paxos', 'retry', 'voting', 'consistent-hashing'], 'each chunk is fetched once');
-  },
-
-  async 'a first visit fetches its lesson and no other'(visits) {
-    for (const [path, chunks] of [['', ['base', 'home', 'retry']], ['#/lesson/raft', ['actions', 'raft']], ['#/lesson/voting', ['actions', 'voting']]]) {
-      let names;
-      const { page } = await visits.visit({ ...SETTLED, path, inside: false, before: saveData, watched: (page) => (names = asked(page, false)) });
-      await page.locator('.stage svg').waitFor();
-      assert.deepEqual(names.sort(), chunks, path);
-    }
-  },
-
-  async 'all that an address needs is asked for before the program has come'(visits) {
-    const { link } = netsplit('run', 'raft', '--until', '1s').json;
-    for (const [path, there] of [
-      [link.slice(link.indexOf('#')), '[data-role=run]'],
-      ['#/lesson/raft?task=two-terms', '.task--asked .prose > *'],
-      ['#/lesson/raft?embed=1', '[data-role=run]'],
-    ]) {
-      const late = [];
-      let hasCome = false;
-      const watched = (page) => page.context().route(/\.(wasm|txt)$/, async (route) => {
-        const url = route.request().url();
-        if (hasCome) late.push(url);
-        if (url.endsWith('_bg.wasm')) hasCome = await sleep(500, true);
-        await route.continue();
-      });
-      const { page } = await visits.visit({ ...SETTLED, path, inside: false, before: saveData, watched });
-      await page.locator(there).first().waitFor();
-      assert.deepEqual([hasCome, late], [true, []], path);
-    }
-  },
-
-    async 'a card that is opened by its address shows its partition, before anything is pressed'(visits) {
-    const { page } = await visits.visit({ serviceWorker: false, path: '#/lesson/raft?story=figure-8&card=eight-three' });
-    await page.locator('.story__step[data-story=eight-three]').waitFor();
-    assert.ok((await page.locator('.stage__svg .split').count()) > 0);
-  },
-
-  async 'the menus are fetched once, before any pointer comes near'(visits) {
-    let names, come;
-    const watched = (page) => ([names, come] = [asked(page, false), page.waitForResponse(/\/tools-\w+\.wasm$/)]);
-    const lesson = await visits.visit({ serviceWorker: false, path: 'raft/', watched });
-    await come;
-    await lesson.menu('node-0', 'Crash');
-    assert.deepEqual(names, [...new Set(names)]);
-  },
-
-  async 'a lesson plays before the chunk of actions has come, and a press waits for it'(visits) {
-    let release;
-    const held = new Promise((come) => (release = come));
-    const watched = (page) => page.context().route(/\/actions-\w+\.wasm$/, (route) => held.then(() => route.continue()));
-    const { page } = await visits.visit({ serviceWorker: false, path: 'raft/', watched });
-    const step = await page.getAttribute('[data-role=run]', 'data-step');
-    await page.waitForSelector(`[data-role=run]:not([data-step="${step}"])`);
-    await page.locator('.story__onward').click();
-    await page.locator('.coming [role=status]').waitFor();
-    release();
-    await page.locator('.story__step').waitFor();
-    assert.equal(await page.locator('.coming').count(), 0);
-  },
-
-  async 'pointing at a lesson on the map fetches it ahead'(visits) {
-    const { page } = await visits.visit({ ...SETTLED, path: '' });
-    await page.locator('.glimpse .stage__svg').waitFor();
-    const names = asked(page);
+    await go(page, '#/');
     const come = page.waitForResponse(/\/voting-[0-9a-f]{8,16}\.wasm$/);
     await page.locator('.map .tile__link[href$="/voting"]').hover();
     await come;
     await page.locator('.map .tile__link[href$="/voting"]').click();
     await waitForLesson(page, 'Voting');
-    assert.deepEqual(names, ['voting']);
+    assert.ok(await isMarked(page), 'it is the same page');
+    assert.deepEqual(names, ['paxos', 'retry', 'consistent-hashing', 'voting'], 'each chunk is fetched once');
+  },
+
+  async 'a first visit fetches its lesson and no other, and one to a card shows its partition before anything is pressed'(visits) {
+    let names;
+    const lesson = await visits.visit({ ...SETTLED, path: '', inside: false, before: saveData, watched: (page) => (names = asked(page, false)) });
+    const { page } = lesson;
+    for (const [path, chunks] of [['', ['base', 'home', 'retry']], ['#/lesson/raft', ['actions', 'raft']], ['#/lesson/voting', ['actions', 'voting']]]) {
+      if (path) await lesson.revisit(path);
+      await page.locator('.stage svg').waitFor();
+      assert.deepEqual(names.splice(0).sort(), chunks, path);
+    }
+    await lesson.revisit('#/lesson/raft?story=figure-8&card=eight-three');
+    await page.locator('.story__step[data-story=eight-three]').waitFor();
+    assert.ok((await page.locator('.stage__svg .split').count()) > 0);
+  },
+
+  async 'all that an address needs is asked for before the program has come'(visits) {
+    const { link } = netsplit('run', 'raft', '--until', '1s').json;
+    const late = [];
+    let lesson, hasCome;
+    const watched = (page) => page.context().route(/\.(wasm|txt)$/, async (route) => {
+      const url = route.request().url();
+      if (hasCome) late.push(url);
+      if (url.endsWith('_bg.wasm')) hasCome = await sleep(500, true);
+      await route.continue();
+    });
+    for (const [path, there] of [
+      [link.slice(link.indexOf('#')), '[data-role=run]'],
+      ['#/lesson/raft?task=two-terms', '.task--asked .prose > *'],
+      ['#/lesson/raft?embed=1', '[data-role=run]'],
+    ]) {
+      hasCome = false;
+      await lesson?.revisit(path);
+      lesson ??= await visits.visit({ ...SETTLED, path, inside: false, before: saveData, watched });
+      await lesson.page.locator(there).first().waitFor();
+      assert.deepEqual([hasCome, late], [true, []], path);
+    }
+  },
+
+  async 'a lesson plays before the chunk of actions has come, a press waits for it, and the menus come once and unasked'(visits) {
+    let release, names, menus;
+    const held = new Promise((come) => (release = come));
+    const watched = (page) => {
+      [names, menus] = [asked(page, false), page.waitForResponse(/\/tools-\w+\.wasm$/)];
+      return page.context().route(/\/actions-\w+\.wasm$/, (route) => held.then(() => route.continue()));
+    };
+    // Fast-forwarding would wait for the chunk.
+    const lesson = await visits.visit({ path: 'raft/', realTime: true, watched });
+    const { page } = lesson;
+    const step = await page.getAttribute('[data-role=run]', 'data-step');
+    await page.waitForSelector(`[data-role=run]:not([data-step="${step}"])`);
+    await menus;
+    await page.locator('.story__onward').click();
+    await page.locator('.coming [role=status]').waitFor();
+    release();
+    await page.locator('.story__step').waitFor();
+    assert.equal(await page.locator('.coming').count(), 0);
+    await lesson.menu('node-0', 'Crash');
+    assert.deepEqual(names, [...new Set(names)]);
   },
 
   async 'a chunk that does not come is told, and comes when it is asked for again'(visits) {
@@ -158,15 +153,28 @@ export default {
       { chunk: 'lab', path: '#/lesson/raft', open: (page) => page.locator('#tab-measure').click(), there: '.measure' },
       { chunk: 'raft-lab', path: '#/lesson/raft', open: (page) => page.locator('#tab-measure').click(), there: '.measure' },
     ];
+    let refused = null;
+    const isRefused = (route) => route.request().url().match(/\/([a-z-]+)-[0-9a-f]{8,16}\.wasm$/)?.[1] === refused;
+    const watched = (page) => page.context().route(/\.wasm$/, (route) => (isRefused(route) ? route.abort() : route.continue()));
+    const lesson = await visits.visit({ path: '#/nowhere', expect, watched });
+    const { page } = lesson;
     for (const { chunk, path, inside = true, alive = false, open, there } of cases) {
-      let refuse = true;
-      const address = new RegExp(`/${chunk}-[0-9a-f]{8,16}\\.wasm$`);
-      const watched = (page) => page.context().route(address, (route) => (refuse ? route.abort() : route.continue()));
-      const { page } = await visits.visit({ ...SETTLED, path, inside, alive, expect, watched });
+      await lesson.loaded();
+      await page.evaluate(([inside, alive]) => {
+        localStorage.clear();
+        sessionStorage.clear();
+        if (inside) localStorage.setItem('netsplit.inside', 'open');
+        if (!alive) localStorage.setItem('netsplit.open', 'start');
+        // From another query the address is loaded anew, even if only its hash would differ.
+        history.replaceState(null, '', '?left');
+      }, [inside, alive]);
+      refused = chunk;
+      await page.goto(visits.address + path);
+      await page.waitForSelector(APP);
       await open(page);
       const alert = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
       await alert.waitFor();
-      refuse = false;
+      refused = null;
       await page.getByRole('button', { name: 'Try again' }).click();
       await page.locator(there).first().waitFor();
       assert.equal(await alert.count(), 0, chunk);

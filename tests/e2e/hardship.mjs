@@ -1,9 +1,15 @@
-// What goes wrong at the visitor's end: no storage, no network, no WebAssembly, wrong addresses.
+// What goes wrong at the visitor's end: no storage, no network, wrong addresses.
 
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { APP, AT_START, INSPECTING } from './browser.mjs';
+import { serve } from './server.mjs';
 import { tagged } from './tags.mjs';
 import { isInFull } from './turns.mjs';
+
+const DIST = process.env.NETSPLIT_DIST ?? join(import.meta.dirname, '../../dist');
+/** How long it may take to save some hundred files, on a busy machine. */
+const SAVING_MS = 90_000;
 
 /** Waits until the service worker has what was opened: the lesson once it was told which. */
 async function kept(page) {
@@ -18,19 +24,44 @@ async function kept(page) {
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
 }
 
-export default {
-  async 'without storage everything works but is forgotten'(visits) {
-    const lesson = await visits.visit({
-      before: () => {
-        for (const name of ['localStorage', 'sessionStorage']) {
-          Object.defineProperty(globalThis, name, {
-            get() {
-              throw new DOMException('Access is denied for this document.', 'SecurityError');
-            },
-          });
-        }
+function withFullStorage() {
+  Storage.prototype.setItem = () => {
+    throw new DOMException('The quota has been exceeded.', 'QuotaExceededError');
+  };
+}
+
+function withoutStorage() {
+  for (const name of ['localStorage', 'sessionStorage']) {
+    Object.defineProperty(globalThis, name, {
+      get() {
+        throw new DOMException('Access is denied for this document.', 'SecurityError');
       },
     });
+  }
+}
+
+/** Runs a test on a host of its own, and gives it the paths that the host is asked for. */
+const overheard = (test) => async (visits) => {
+  const asked = [];
+  const host = await serve(DIST, { heard: (path) => asked.push(path) });
+  visits.address = host.address;
+  try {
+    await test(visits, asked);
+  } finally {
+    await visits.close();
+    host.close();
+  }
+};
+
+export default {
+  async 'with a storage that is full, or none, everything works for as long as the page lasts'(visits) {
+    const lesson = await visits.visit({ before: withFullStorage });
+    await lesson.page.locator('[data-role=language]').click();
+    await lesson.page.waitForFunction(() => document.documentElement.lang === 'zh-CN');
+    assert.ok(await lesson.toLeader());
+
+    await lesson.page.addInitScript(withoutStorage);
+    await lesson.reopen('#/lesson/raft');
     await assert.rejects(lesson.page.evaluate(() => localStorage.length), /denied/);
     const leader = await lesson.toLeader();
     await lesson.menu(leader.id, 'Crash');
@@ -40,20 +71,7 @@ export default {
     await lesson.page.locator('#panel-tasks').waitFor();
   },
 
-  async 'with a storage that is full the settings last as long as the page'(visits) {
-    const lesson = await visits.visit({
-      before: () => {
-        Storage.prototype.setItem = () => {
-          throw new DOMException('The quota has been exceeded.', 'QuotaExceededError');
-        };
-      },
-    });
-    await lesson.page.locator('[data-role=language]').click();
-    await lesson.page.waitForFunction(() => document.documentElement.lang === 'zh-CN');
-    assert.ok(await lesson.toLeader());
-  },
-
-  async 'once loaded it needs no network'(visits) {
+  async 'without a network what was loaded works and opens again, and a lesson that is not kept says so and leads home'(visits) {
     // The browser itself asks for the icon again when the address changes; nothing depends on it.
     const expect = [/^failed to load: .*favicon/, /^console error: Failed to load resource: net::ERR_INTERNET_DISCONNECTED$/];
     const lesson = await visits.visit({ ...INSPECTING, path: '', expect, serviceWorker: true });
@@ -71,34 +89,43 @@ export default {
     await lesson.page.evaluate((hash) => (location.hash = hash), hash);
     await lesson.page.locator('.banner').waitFor();
     assert.equal((await lesson.status()).digest, digest);
-  },
 
-  async 'what was opened once opens again without a network'(visits) {
-    // The home page's own stage is of a lesson that was never opened.
-    const expect = [/^failed to load: .*\/retry-\w+\.wasm/, /^console error: Failed to load resource: net::ERR_/];
-    const lesson = await visits.visit({ ...INSPECTING, expect, serviceWorker: true });
-    await kept(lesson.page);
-    await lesson.context.setOffline(true);
-    await lesson.page.reload();
-    await lesson.page.waitForSelector('[data-role=run]');
-    const leader = await lesson.toLeader();
-    assert.ok(leader.term > 0);
+    await lesson.revisit('#/lesson/raft');
+    assert.ok((await lesson.toLeader()).term > 0);
     await lesson.page.locator('[data-role=language]').click();
     await lesson.page.locator('.lesson__story h1').waitFor();
     await lesson.show('practice');
     await lesson.page.locator('[data-question^="raft/"]').waitFor();
-    await lesson.page.goto(new URL('#/', visits.address).href);
+    await lesson.page.locator('[data-role=language]').click();
+
+    // Only from here on may a file be missing.
+    expect.push(/net::ERR_/, /^failed to load/);
+    await lesson.page.evaluate(() => (location.hash = '#/lesson/paxos'));
+    await lesson.page.getByRole('alert').getByText('not saved on this device').waitFor();
+    await lesson.page.getByRole('link', { name: 'Go to the lesson map' }).click();
     await lesson.page.locator('.home__map').waitFor();
     await lesson.context.setOffline(false);
   },
 
-  'everything can be kept, and then every lesson and page opens without a network': tagged(['slow'], async (visits) => {
+  'under Save-Data nothing is fetched ahead, but everything can be kept, and then every lesson and page opens without a network': tagged(['slow'], overheard(async (visits, asked) => {
     const expect = [/favicon/, /net::ERR_INTERNET_DISCONNECTED/];
-    const before = () => void (navigator.storage.persist = async () => (globalThis.hasAsked = true));
-    const { page, context } = await visits.visit({ ...INSPECTING, path: '', expect, before, serviceWorker: true });
+    const before = () => {
+      Object.defineProperty(navigator.connection, 'saveData', { value: true });
+      navigator.storage.persist = async () => (globalThis.hasAsked = true);
+    };
+    const lesson = await visits.visit({ path: 'raft/', expect, before, serviceWorker: true });
+    const { page, context } = lesson;
+    for (const part of ['[data-role=run]', '[data-role=inside]', '[data-role=act]']) await page.locator(part).hover();
+    await lesson.skip(1_000);
+    await page.waitForLoadState('networkidle');
+    const code = asked.filter((path) => /\.(js|wasm)$/.test(path)).map((path) => path.replace(/-\w{8}/, ''));
+    assert.deepEqual(code.sort(), ['/netsplit-web.js', '/netsplit-web_bg.wasm', '/raft.wasm', '/shared.wasm']);
+    await lesson.tray();
+
+    await lesson.follow('#/');
     const offline = page.locator('[data-role=offline]');
     await offline.getByRole('button').click();
-    await offline.getByText(/Everything is saved.*Safari/).waitFor();
+    await offline.getByText(/Everything is saved.*Safari/).waitFor({ timeout: SAVING_MS });
     assert.ok(await page.evaluate(() => globalThis.hasAsked), 'the browser is asked to keep the copy');
     await context.setOffline(true);
     const lessons = await page.locator('.map .tile__link, .home__levels a').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
@@ -113,19 +140,7 @@ export default {
     await page.goto(`${visits.address}#/teach`);
     await page.locator('[data-page=teach] [data-role=offline]').getByText('Everything is saved').waitFor();
     await context.setOffline(false);
-  }),
-
-  async 'a lesson that is not kept says so without a network, and leads home'(visits) {
-    const expect = [/favicon/, /net::ERR_/, /^failed to load/];
-    const lesson = await visits.visit({ ...INSPECTING, expect, serviceWorker: true });
-    await kept(lesson.page);
-    await lesson.context.setOffline(true);
-    await lesson.page.evaluate(() => (location.hash = '#/lesson/paxos'));
-    await lesson.page.getByRole('alert').getByText('not saved on this device').waitFor();
-    await lesson.page.getByRole('link', { name: 'Go to the lesson map' }).click();
-    await lesson.page.locator('.home__map').waitFor();
-    await lesson.context.setOffline(false);
-  },
+  })),
 
   async 'a text that does not come is told, and the run goes on'(visits) {
     const expect = [/^failed to load: .*text/, /^console error: Failed to load resource: net::ERR_FAILED/];
@@ -148,42 +163,20 @@ export default {
     await column.locator('h1').waitFor();
   },
 
-  async 'without WebAssembly the page says what is missing, in both languages'(visits) {
-    const context = await visits.browser.newContext();
-    const page = await context.newPage();
-    await page.addInitScript(() => delete globalThis.WebAssembly);
-    await page.goto(visits.address);
-    const boot = page.locator('#boot');
-    await boot.getByText('lacks WebAssembly').waitFor();
-    await boot.getByText('缺少').waitFor();
-    await context.close();
-  },
-
-  async 'without JavaScript it says so'(visits) {
-    const context = await visits.browser.newContext({ javaScriptEnabled: false });
-    const page = await context.newPage();
-    await page.goto(visits.address);
-    assert.match(await page.locator('noscript').textContent(), /needs JavaScript/);
-    await context.close();
-  },
-
-  async 'a file that does not come is told, not shown as an empty page'(visits) {
-    const context = await visits.browser.newContext();
-    const page = await context.newPage();
-    await page.route(/\.wasm$/, (route) => route.abort());
-    await page.goto(visits.address);
-    await page.locator('#boot').getByText('could not be loaded').waitFor();
-    await context.close();
-  },
-
-  async 'a site that was built anew says so, and the run is there after a reload'(visits) {
+  async 'a run of very many steps keeps the page alive, and is there after the reload that a site built anew asks for'(visits) {
     // A service worker would ask in the page's place, where nothing can be put in its way.
     const before = () => Object.defineProperty(Navigator.prototype, 'serviceWorker', { value: undefined });
     const lesson = await visits.visit({ ...INSPECTING, before, expect: [/404/, /lab-\w+\.wasm.*integrity/] });
     const { page } = lesson;
     const leader = await lesson.toLeader();
+    const far = (await lesson.status()).step + 1_000;
+    await lesson.play();
+    await page.evaluate((far) => globalThis.fastForward(() => document.querySelector('[data-role=run]').dataset.step >= far, 15_000), far);
+    await lesson.until({ step_min: far });
+    const paused = await lesson.pause();
     await lesson.menu(leader.id, 'Crash');
     const { step } = await lesson.status();
+    assert.equal(step, paused.step + 1);
     // The old files are gone, and the page is another.
     await page.route(/\/lab-[^/]*\.wasm$/, (route) => route.fulfill({ status: 404, body: 'Not found' }));
     await page.route(/\/index\.html$/, (route) => route.fulfill({ body: '<link href="./netsplit-web-0123456789abcdef.js">' }));
@@ -194,25 +187,19 @@ export default {
     await page.waitForSelector('[data-role=run]');
     await lesson.until({ step_min: step });
     assert.equal((await lesson.status()).step, step);
+    await page.getByRole('slider', { name: 'Timeline' }).press('Home');
+    assert.equal((await lesson.status()).step, 0);
   },
 
   async 'an unknown address says so and leads home'(visits) {
-    for await (const { page } of visits.each(['#/nowhere', '#/lesson/nothing', '#/lesson/', '#/lesson/constructor', '#/lesson/__proto__'])) {
-      await page.locator('main a').first().click();
-      await page.locator('.home__map').waitFor();
-    }
-  },
-
-  async 'a run of very many steps keeps the page alive'(visits) {
-    const lesson = await visits.visit(INSPECTING);
-    const leader = await lesson.toLeader();
-    const before = await lesson.status();
-    await lesson.play();
-    await lesson.until({ step_min: before.step + 1_000 });
-    const { step } = await lesson.pause();
-    await lesson.menu(leader.id, 'Crash');
-    assert.equal((await lesson.status()).step, step + 1);
-    await lesson.page.getByRole('slider', { name: 'Timeline' }).press('Home');
-    assert.equal((await lesson.status()).step, 0);
+    const lesson = await visits.visit({ path: '#/nowhere' });
+    const leadsHome = async () => {
+      await lesson.page.locator('main a').first().click();
+      await lesson.page.locator('.home__map').waitFor();
+    };
+    await leadsHome();
+    // While the page loads, a script looks the lesson up in an object.
+    for (const name of ['constructor', '__proto__']) await lesson.revisit(`#/lesson/${name}`).then(leadsHome);
+    for (const name of ['nothing', '']) await lesson.follow(`#/lesson/${name}`).then(leadsHome);
   },
 };

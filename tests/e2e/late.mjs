@@ -83,7 +83,7 @@ const everyControl = (screen) => async (visits) => {
 
 /** Begins Raft's story without questions. */
 async function begun(visits, options) {
-  const lesson = await visits.visit({ ...FIRST, clock: true, ...options });
+  const lesson = await visits.visit({ ...FIRST, ...options });
   await lesson.page.locator('.story__ask input').evaluate((box) => box.click());
   await lesson.page.locator('.story__onward').evaluate((button) => button.click());
   return lesson;
@@ -94,30 +94,28 @@ export default {
   'every control of a first visit, phone': tagged(['slow'], everyControl(PHONE)),
 
   async 'a page that arrives just after it was left does not bring the user back'(visits) {
-    for (const [path, arrived] of [['#/story', '[data-role=new-story]'], ['#/design?level=1', '.designer']]) {
-      const { page } = await visits.visit({ path, before: holdChunks });
+    const arrivals = { '#/story': '[data-role=new-story]', '#/design?level=1': '.designer' };
+    for await (const { page, path } of visits.each(Object.keys(arrivals), { before: holdChunks })) {
       // A browser changes the address first, and fires `hashchange` in a later task.
       await page.evaluate(() => history.pushState(null, '', '#/teach'));
       await release(page);
-      await page.locator(arrived).waitFor({ state: 'attached' });
+      await page.locator(arrivals[path]).waitFor({ state: 'attached' });
       assert.equal(await page.evaluate(() => location.hash), '#/teach', path);
     }
   },
 
-  async 'the code for a hall has the link'(visits) {
+  async 'presenting can be given up while it waits, and the code for a hall has the link'(visits) {
     const { page } = await visits.visit(FIRST);
+    await page.keyboard.press('p');
+    await page.locator('.coming button').click();
+    await page.locator(':root:not(.presenter)').waitFor();
+    await page.locator('.coming').waitFor({ state: 'detached' });
+
     await page.evaluate(() => (document.documentElement.dataset.room = 'http://192.0.2.7:8000'));
     await page.keyboard.press('q');
     await page.locator('.coming').waitFor();
     await release(page);
     await page.locator('.code__squares').waitFor();
-  },
-
-  async 'presenting can be given up while it waits'(visits) {
-    const { page } = await visits.visit(FIRST);
-    await page.keyboard.press('p');
-    await page.locator('.coming button').click();
-    await page.locator(':root:not(.presenter)').waitFor();
   },
 
   async 'a solved task is kept with its run'(visits) {

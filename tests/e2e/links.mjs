@@ -5,7 +5,7 @@ import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { findings } from './access.mjs';
-import { AT_START, INSPECTING } from './browser.mjs';
+import { AT_START, INSPECTING, PHONE } from './browser.mjs';
 import { netsplit, printed } from './cli.mjs';
 import { LESSONS } from './lessons.mjs';
 import { tagged } from './tags.mjs';
@@ -20,9 +20,10 @@ async function shared(visits) {
 }
 
 /** What the page says of a link that it does not open; its start must be offered. */
-async function refusal(lesson, run) {
+async function refusal(lesson, run, { loads = false } = {}) {
   const { page } = lesson;
-  await lesson.revisit(`#/lesson/raft?run=${run}`);
+  const hash = `#/lesson/raft?run=${run}`;
+  await (loads ? lesson.revisit(hash) : lesson.follow(hash));
   const alert = page.getByRole('alert');
   const words = await alert.innerText();
   await alert.getByRole('link').click();
@@ -30,22 +31,35 @@ async function refusal(lesson, run) {
   return words;
 }
 
-export default {
-  async 'a run is saved in the formats of other tools, as the command line prints it'(visits) {
-    const lesson = await visits.visit(AT_START);
-    await lesson.toLeader();
-    await lesson.press('Share');
-    const { page } = lesson;
-    const address = await page.locator('dialog textarea').first().inputValue();
-    for (const format of ['csv', 'json', 'edn', 'mermaid', 'shiviz', 'otlp']) {
-      const saved = page.waitForEvent('download');
-      await page.locator(`[data-role=export-${format}]`).click();
-      const text = await readFile(await (await saved).path(), 'utf8');
-      const mark = format === 'csv' ? '\ufeff' : '';
-      assert.equal(text, mark + printed('run', 'raft', '--link', address, '--lang', 'en', '--export', format).stdout, format);
-    }
-  },
+/** The run that is left by a new seed or a restart can be gone back to. */
+async function assertWayBack(lesson, status) {
+  for (const name of ['New seed', 'Restart']) {
+    await lesson.press(name);
+    const back = lesson.button('Go back to it');
+    await back.waitFor();
+    assert.notEqual((await lesson.status()).digest, status.digest);
+    await lesson.page.keyboard.press('ArrowRight');
+    await back.click();
+    assert.deepEqual(await lesson.until({ step: status.step }), status, name);
+  }
+}
 
+/** The page of a shared run shows the sharer's words as theirs, until the friend acts. */
+async function assertSaid(friend, { status, words, lang }) {
+  assert.deepEqual(await friend.status(), status);
+  const said = friend.page.locator('.said');
+  assert.equal(await said.locator('q').innerText(), words);
+  assert.match(await said.innerText(), lang ? /分享这次运行的人/ : /the person who shared this run/);
+  assert.match(await friend.page.locator('.banner').innerText(), lang ? /分享者/ : /the person who shared it/);
+  assert.equal(await friend.page.locator('.story__step').count(), 0, 'no card speaks of something else');
+  assert.deepEqual(await findings(friend.page), []);
+  await friend.thing('node-0').press('Enter');
+  await friend.page.locator('.menu .quick').first().click();
+  await said.waitFor({ state: 'detached' });
+  await friend.page.locator('[data-role=caused]').waitFor();
+}
+
+export default {
   'a friend gets the same run, and can play it from its start': tagged(['firefox'], async (visits) => {
     const { status, link } = await shared(visits);
     assert.equal(link.digest, status.digest, 'the dialog shows the digest of the moment');
@@ -54,7 +68,8 @@ export default {
     const banner = friend.page.locator('.banner');
     await friend.fastest();
     await banner.getByRole('button').first().click();
-    await friend.until({ step: status.step, playing: false });
+    await friend.until({ playing: true });
+    await friend.skipTo('[data-role=run][data-playing=false]');
     assert.deepEqual(await friend.status(), status, 'it stops at the moment that was shared, and asks nothing before');
     const timeline = friend.page.getByRole('slider', { name: 'Timeline' });
     await timeline.press('Home');
@@ -70,42 +85,40 @@ export default {
     const [address, embed] = await lesson.page.locator('dialog textarea').evaluateAll((all) => all.map((it) => it.value));
     assert.equal(netsplit('run', 'raft', '--link', address).json.digest, status.digest, 'it is no part of the run');
     const hash = address.slice(address.indexOf('#'));
-    for (const wish of [{}, { lang: 'zh', theme: 'dark' }, { width: 390, height: 844, touch: true }]) {
-      const friend = await visits.visit({ ...AT_START, path: hash, ...wish });
-      assert.deepEqual(await friend.status(), status);
-      const said = friend.page.locator('.said');
-      assert.equal(await said.locator('q').innerText(), words);
-      assert.match(await said.innerText(), wish.lang ? /分享这次运行的人/ : /the person who shared this run/);
-      assert.match(await friend.page.locator('.banner').innerText(), wish.lang ? /分享者/ : /the person who shared it/);
-      assert.equal(await friend.page.locator('.story__step').count(), 0, 'no card speaks of something else');
-      assert.deepEqual(await findings(friend.page), []);
-      await friend.thing('node-0').press('Enter');
-      await friend.page.locator('.menu .quick').first().click();
-      await said.waitFor({ state: 'detached' });
-      await friend.page.locator('[data-role=caused]').waitFor();
-    }
-    const framed = await visits.visit({ path: embed.match(/#[^"]+/)[0].replaceAll('&amp;', '&'), width: 800, height: 520 });
-    assert.ok((await framed.page.locator('.frame__caption').innerText()).includes(words));
+    await assertSaid(await visits.visit({ ...AT_START, ...PHONE, path: hash }), { status, words });
+    await lesson.revisit(hash);
+    await assertSaid(lesson, { status, words });
+    await lesson.page.emulateMedia({ colorScheme: 'dark' });
+    await lesson.revisit(`${hash}&lang=zh-CN`);
+    await assertSaid(lesson, { status, words, lang: 'zh' });
+    await lesson.page.setViewportSize({ width: 800, height: 520 });
+    await lesson.revisit(embed.match(/#[^"]+/)[0].replaceAll('&amp;', '&'));
+    assert.ok((await lesson.page.locator('.frame__caption').innerText()).includes(words));
   },
 
-  async 'a run that is left by a new seed or a restart can be gone back to'(visits) {
-    const { lesson, status } = await shared(visits);
-    for (const name of ['New seed', 'Restart']) {
-      await lesson.press(name);
-      const back = lesson.button('Go back to it');
-      await back.waitFor();
-      assert.notEqual((await lesson.status()).digest, status.digest);
-      await lesson.page.keyboard.press('ArrowRight');
-      await back.click();
-      assert.deepEqual(await lesson.until({ step: status.step }), status, name);
-    }
-  },
-
-  'the command line has the same digest for the same link': tagged(['brief'], async (visits) => {
-    const { status, link } = await shared(visits);
+  'a run can be left and gone back to, its link is copied, and the command line has its digest and its exports': tagged(['brief'], async (visits) => {
+    const { lesson, status, link } = await shared(visits);
     const { json } = netsplit('run', 'raft', '--link', link.address);
     assert.equal(json.digest, status.digest);
     assert.equal(json.now_us, status.now_us);
+
+    const { page } = lesson;
+    await lesson.context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await lesson.press('Share');
+    const dialog = page.locator('dialog[open]');
+    await dialog.getByRole('button', { name: 'Copy' }).first().click();
+    await dialog.getByText('Copied.').waitFor();
+    assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link.address);
+    for (const format of ['csv', 'json', 'edn', 'mermaid', 'shiviz', 'otlp']) {
+      const saved = page.waitForEvent('download');
+      await page.locator(`[data-role=export-${format}]`).click();
+      const text = await readFile(await (await saved).path(), 'utf8');
+      const mark = format === 'csv' ? '\ufeff' : '';
+      assert.equal(text, mark + printed('run', 'raft', '--link', link.address, '--lang', 'en', '--export', format).stdout, format);
+    }
+    await page.keyboard.press('Escape');
+    await dialog.waitFor({ state: 'detached' });
+    await assertWayBack(lesson, status);
   }),
 
   'every lesson has the digest of the command line': tagged(['firefox-only', 'digests'], async (visits) => {
@@ -120,16 +133,6 @@ export default {
       assert.ok(page.url().includes(`${name}?run=`), `${name} has a run to compare`);
     }
   }),
-
-  async 'the copy button copies the link'(visits) {
-    const { lesson, link } = await shared(visits);
-    await lesson.context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await lesson.press('Share');
-    const dialog = lesson.page.locator('dialog[open]');
-    await dialog.getByRole('button', { name: 'Copy' }).first().click();
-    await dialog.getByText('Copied.').waitFor();
-    assert.equal(await lesson.page.evaluate(() => navigator.clipboard.readText()), link.address);
-  },
 
   'a solved task is handed in as a link, which the command line grades': tagged(['firefox'], async (visits) => {
     const lesson = await visits.visit(AT_START);
@@ -157,28 +160,21 @@ export default {
     assert.match(ada.faults, /crash 1/);
   }),
 
-  'damaged and truncated links say so and offer the start': tagged(['firefox'], async (visits) => {
+  'a link that is damaged, truncated, too long or of another engine says so and offers the start': tagged(['firefox'], async (visits) => {
     const { lesson, link } = await shared(visits);
     const run = link.hash.split('run=')[1];
     const other = run.at(-9) === 'A' ? 'B' : 'A';
     const changed = run.slice(0, -9) + other + run.slice(-8);
     for (const bad of [changed, run.slice(0, run.length / 2), 'nonsense', '1.', `${run}A`]) {
-      assert.match(await refusal(lesson, bad), /damaged: characters are missing or changed/, bad);
+      assert.match(await refusal(lesson, bad, { loads: bad === changed }), /damaged: characters are missing or changed/, bad);
     }
+    const [version, body] = run.split('.');
+    const words = await refusal(lesson, `${Number(version) + 41}.${body}`);
+    assert.match(words, new RegExp(`engine version ${Number(version) + 41}\\. In this version, ${version},`));
+    assert.match(await refusal(lesson, `1.${'A'.repeat(20_000)}`), /longer than any this page makes/);
     await lesson.revisit(`${link.hash}%E3%80%82`);
     await lesson.until({ digest: link.digest });
   }),
-
-  async 'a link of another engine names both versions'(visits) {
-    const { lesson, link } = await shared(visits);
-    const [version, body] = link.hash.split('run=')[1].split('.');
-    const words = await refusal(lesson, `${Number(version) + 41}.${body}`);
-    assert.match(words, new RegExp(`engine version ${Number(version) + 41}\\. In this version, ${version},`));
-  },
-
-  async 'a link that is too long says so'(visits) {
-    assert.match(await refusal(await visits.visit(AT_START), `1.${'A'.repeat(20_000)}`), /longer than any this page makes/);
-  },
 
   async 'a violated property of a shared run is red in Checks and on the timeline'(visits) {
     const script = 'lessons/raft/scripts/break-vote.txt';

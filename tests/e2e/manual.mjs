@@ -21,11 +21,11 @@ async function links(page) {
   return new Set([...ofViews, ...first, ...(await shown())]);
 }
 
-const follow = (tag, options) => async (visits) => {
-  const page = await teacher(visits, 'l=retry&v=1', options);
+/** Follows each link on this screen, and checks that its page is in the language `tag`. */
+async function followAll(page, tag, screen) {
   const addresses = await links(page);
   assert.equal(addresses.size, 7);
-  await page.setViewportSize(tag === 'en' ? PHONE : LAPTOP);
+  await page.setViewportSize(screen);
   for (const address of addresses) {
     await page.goto(address);
     assert.equal(await page.getAttribute('html', 'lang'), tag, address);
@@ -33,9 +33,19 @@ const follow = (tag, options) => async (visits) => {
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${address} is too wide`);
   }
   assert.deepEqual(await findings(page), []);
-};
+}
 
 export default {
-  'each link leads to its section, in English on a phone': follow('en', LAPTOP),
-  'each link leads to its section, in Chinese and the dark theme': follow('zh-CN', { ...LAPTOP, lang: 'zh', theme: 'dark' }),
+  async 'each link leads to its section, in English on a phone, and in Chinese and the dark theme'(visits) {
+    const page = await teacher(visits, 'l=retry&v=1', LAPTOP);
+    const editor = page.url();
+    await followAll(page, 'en', PHONE);
+
+    await page.evaluate(() => (localStorage.clear(), localStorage.setItem('netsplit.lang', 'zh-CN')));
+    await page.setViewportSize(LAPTOP);
+    await page.emulateMedia({ colorScheme: 'dark' });
+    await page.goto(editor);
+    await page.locator('[data-role=package]').waitFor();
+    await followAll(page, 'zh-CN', LAPTOP);
+  },
 };

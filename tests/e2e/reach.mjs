@@ -4,10 +4,11 @@ import assert from 'node:assert/strict';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { strFromU8, unzipSync } from 'fflate';
-import { saved, teacher } from './classroom.mjs';
+import { APP } from './browser.mjs';
+import { saved } from './classroom.mjs';
 
 const DIST = resolve(process.env.NETSPLIT_DIST ?? join(import.meta.dirname, '../../dist'));
-const COURSE = 'l=raft:two-terms&v=1';
+const EDITOR = '#/teach?l=raft:two-terms&v=1';
 /**
  * The server's address in the classroom's network. It is from a range reserved for documentation, and nothing is sent
  * to it.
@@ -26,15 +27,27 @@ function inRoom(page) {
 }
 
 export default {
-  async 'without a room, the link for a class and the package come with a warning'(visits) {
-    const page = await teacher(visits, COURSE);
+  async 'links, the package and the QR code come with a warning, or name the room if the server has one'(visits) {
+    const lesson = await visits.visit({ path: 'raft/' });
+    const { page } = lesson;
+    await page.keyboard.press('q');
+    assert.match(await page.locator('.code [data-role=reach]').innerText(), WARNING);
+    assert.equal(await page.locator('.code__squares').count(), 0);
+    await page.keyboard.press('Escape');
+    await lesson.follow(EDITOR);
+    await page.locator('[data-role=package]').waitFor();
     assert.ok((await page.locator('[data-role=course-link]').inputValue()).startsWith(visits.address));
     assert.match(await page.locator('[data-role=reach]').innerText(), WARNING);
     await page.locator('[data-role=package-reach]').waitFor();
-  },
 
-  async 'in a room, the link for a class and the package name its address'(visits) {
-    const page = await teacher(visits, COURSE, { watched: inRoom });
+    await inRoom(page);
+    await page.goto(`${visits.address}raft/`);
+    await page.waitForSelector(APP);
+    assert.ok((await lesson.share()).address.startsWith(`${ROOM}/raft/#`));
+    await page.keyboard.press('q');
+    await page.locator('.code__squares').waitFor();
+    await page.goto(visits.address + EDITOR);
+    await page.locator('[data-role=package]').waitFor();
     assert.ok((await page.locator('[data-role=course-link]').inputValue()).startsWith(`${ROOM}/#/course?`));
     assert.match(await page.locator('[data-role=reach]').innerText(), /only in that network/);
     assert.equal(await page.locator('[data-role=package-reach]').count(), 0);
@@ -42,34 +55,24 @@ export default {
     assert.ok(strFromU8(files['index.html']).includes(`data-public="${ROOM}/"`));
   },
 
-  async 'without a room, a warning takes the place of the QR code'(visits) {
-    const { page } = await visits.visit({ path: 'raft/' });
-    await page.keyboard.press('q');
-    assert.match(await page.locator('.code [data-role=reach]').innerText(), WARNING);
-    assert.equal(await page.locator('.code__squares').count(), 0);
-  },
-
-  async 'in a room, a run is shared with its address, and has a QR code'(visits) {
-    const lesson = await visits.visit({ path: 'raft/', watched: inRoom });
-    assert.ok((await lesson.share()).address.startsWith(`${ROOM}/raft/#`));
-    await lesson.page.keyboard.press('q');
-    await lesson.page.locator('.code__squares').waitFor();
-  },
-
-  async 'a page that is opened from a disk asks for a server'(visits) {
-    for (const [locale, file] of [['en', 'index.html'], ['zh-CN', 'index.html'], ['en', 'raft/index.html']]) {
-      const page = await visits.browser.newPage({ locale });
-      await page.goto(pathToFileURL(join(DIST, file)).href);
-      await page.locator('#boot').getByText('needs a web server. Run netsplit serve').waitFor();
-      await page.close();
-    }
-  },
-
-  async 'a host that sends scripts with a wrong type is named as the cause'(visits) {
+  async 'a page that cannot start names the cause: a disk, scripts of a wrong type, or a file that does not come'(visits) {
     const page = await visits.browser.newPage({ serviceWorkers: 'block', locale: 'en' });
+    visits.visits.push({ context: page.context(), page });
+    const says = async (address, words) => {
+      await page.goto(address);
+      await page.locator('#boot').getByText(words).waitFor();
+    };
+    const fromDisk = (file) => says(pathToFileURL(join(DIST, file)).href, 'needs a web server. Run netsplit serve');
     await page.route(/\.js$/, async (route) => route.fulfill({ response: await route.fetch(), contentType: 'text/plain' }));
-    await page.goto(visits.address);
-    await page.locator('#boot').getByText('sends scripts with a wrong type').waitFor();
-    await page.close();
+    await says(visits.address, 'sends scripts with a wrong type');
+    await page.unrouteAll({ behavior: 'wait' });
+    await page.route(/\.wasm$/, (route) => route.abort());
+    await says(visits.address, 'could not be loaded');
+    await page.unrouteAll({ behavior: 'wait' });
+    await fromDisk('index.html');
+    await fromDisk('raft/index.html');
+    // A Chinese browser is otherwise sent on to the Chinese page.
+    await page.addInitScript(() => Object.defineProperties(navigator, { language: { value: 'zh-CN' }, languages: { value: ['zh-CN'] } }));
+    await fromDisk('index.html');
   },
 };
