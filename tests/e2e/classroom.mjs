@@ -3,14 +3,14 @@
 import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { NO_WORKER } from './browser.mjs';
+import { Lesson } from './lesson.mjs';
 
 /**
  * The course editor, once it can make a package.
  * @param {import('./browser.mjs').Visits} visits
  */
 export async function teacher(visits, query = '', options = {}) {
-  const { page } = await visits.visit({ ...NO_WORKER, path: `#/teach?${query || 'l=&v=1'}`, ...options });
+  const { page } = await visits.visit({ path: `#/teach?${query || 'l=&v=1'}`, ...options });
   await page.locator(query ? '[data-role=package]' : '[data-role=title]').waitFor();
   return page;
 }
@@ -20,7 +20,7 @@ export async function teacher(visits, query = '', options = {}) {
  * @param {import('./browser.mjs').Visits} visits
  */
 export async function grader(visits, query = '', options = {}) {
-  const { page } = await visits.visit({ ...NO_WORKER, path: `#/teach/grade?${query}`, ...options });
+  const { page } = await visits.visit({ path: `#/teach/grade?${query}`, ...options });
   await page.locator('[data-role=grading]').waitFor();
   return page;
 }
@@ -45,6 +45,16 @@ export async function fromRowMenu(page, name, item) {
   await page.getByRole('button', { name: item, exact: true }).click();
 }
 
+/**
+ * Loads the site anew at this hash, in a browser that has kept nothing but `stored`. It is cheaper than a visit.
+ * @param {import('playwright-core').Page} page
+ * @param {string} hash
+ */
+export async function afresh(page, hash, stored = {}) {
+  await page.evaluate((stored) => (localStorage.clear(), sessionStorage.clear(), void Object.assign(localStorage, stored)), stored);
+  await new Lesson(page, page.context()).reopen(hash);
+}
+
 /** Presses a button; gives the bytes that the browser saves. */
 export async function saved(page, role) {
   const [download] = await Promise.all([page.waitForEvent('download', { timeout: 60_000 }), page.locator(`[data-role=${role}]`).click()]);
@@ -63,6 +73,7 @@ export async function solve(lesson) {
   const leader = await lesson.toLeader();
   await lesson.menu(leader.id, 'Crash');
   await lesson.play();
+  await lesson.page.evaluate(() => globalThis.fastForward(() => document.body.textContent.includes('Task solved:'), 60_000));
   await lesson.page.getByText(/Task solved:/).first().waitFor();
   await lesson.pause();
 }

@@ -6,8 +6,9 @@
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
 import { LAPTOP, PHONE } from './browser.mjs';
-import { written } from './classroom.mjs';
+import { afresh, written } from './classroom.mjs';
 import { netsplit } from './cli.mjs';
+import { Lesson } from './lesson.mjs';
 
 /** A design that fails only the cache's incident in level 4. */
 const STORM = 'servers=2&checks=shallow&retries=backoff&key=on&payment=breaker&fallback=on';
@@ -24,14 +25,80 @@ async function failed(page) {
   return page.locator('[data-role=cell][data-passed=false]').evaluateAll((cells) => cells.map((cell) => cell.dataset.incident));
 }
 
+/** Goes to another design without loading the site anew, and waits for its scorecard. */
+async function turnTo(page, query) {
+  await new Lesson(page, page.context()).follow(`#/design${query}`);
+  await failed(page);
+}
+
 async function opened(visits, query, options = LAPTOP) {
   const { page } = await visits.visit({ path: `#/design${query}`, ...options });
   await failed(page);
   return page;
 }
 
+/** One's own design comes back after a friend's was changed in its place. */
+async function checkOwnDesignReturns(page) {
+  await afresh(page, '#/design?level=1&servers=4', { 'netsplit.drafts.design': 'level=1&servers=2&checks=shallow' });
+  await page.click('[data-role=start-again]');
+  await page.reload();
+  await page.getByText('Your other designs (1)').click();
+  await page.getByRole('link', { name: 'Open your design for 12 coins' }).click();
+  await page.getByText('Won with 12 coins').waitFor();
+}
+
+/** On a phone a change of `STORM` can be undone, and a damaged address names its cause. */
+async function checkUndoAndDamage(page) {
+  await part(page, 'server-1').tap();
+  await page.locator('[name=queue][value=bounded]').tap();
+  await page.locator('[data-role=cell][data-incident=cache][data-passed=true]').waitFor({ state: 'attached' });
+  assert.deepEqual(await findings(page), []);
+  await role(page, 'done').tap();
+  await role(page, 'undo').tap();
+  await page.locator('[data-role=cell][data-incident=cache][data-passed=false]').waitFor();
+  assert.match(page.url(), /&lang=en$/);
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width);
+  const causes = { 'level=12': /no level `?12/, 'servers=9': /servers.*9/, 'fencing=on': /needs.*failover/, 'level=1&key=on': /level 2/ };
+  for (const [query, cause] of Object.entries(causes)) {
+    await page.evaluate((query) => (location.hash = `#/design?${query}`), query);
+    await role(page, 'problem').filter({ hasText: cause }).waitFor();
+  }
+}
+
+/** On a projector the whole board shows, clear of the last change and the tip about keys. */
+async function checkProjector(page) {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await turnTo(page, `?brief=market&${WINNING}`);
+  await part(page, 'standby').click();
+  await page.locator('[name=standby][value=raft]').click();
+  await role(page, 'news').getByText('It fixed').waitFor();
+  await failed(page);
+  await page.keyboard.press('Escape');
+  await page.locator('.drawing__keys').waitFor();
+  const selectors = ['.designer__board', '[data-role=news]', '.drawing__keys', '[data-part=third-zone]'];
+  const [board, news, keys, zone] = await Promise.all(selectors.map((it) => page.locator(it).boundingBox()));
+  const cut = await page.locator('.designer__board').evaluate((it) => it.scrollHeight - it.clientHeight);
+  const isClear = { news: news.y + news.height <= board.y, keys: keys.x >= zone.x + zone.width };
+  assert.deepEqual({ cut, ...isClear }, { cut: 0, news: true, keys: true });
+}
+
+/** In a course with own seeds, a level that is won by way of the lesson counts. */
+async function winByWayOfLesson(page, course) {
+  await afresh(page, `#/lesson/design?course=${course}`, { 'netsplit.id.0a1b': 's1' });
+  await new Lesson(page, page.context()).show('more');
+  await page.getByRole('link', { name: 'build a shop of your own' }).click();
+  await part(page, 'server-2').click();
+  await part(page, 'balancer').click();
+  await page.locator('[name=checks][value=shallow]').click();
+  await role(page, 'won').getByRole('button').click();
+  await role(page, 'name').fill('Ada');
+  const work = await written('work.csv', await page.locator('dialog[open] textarea').inputValue());
+  const { students } = netsplit('grade', work, '--course', course, '--marks').json;
+  assert.deepEqual(students.map(({ id, total }) => [id, total]), [['s1', 1]]);
+}
+
 export default {
-  async 'level 1 is won by keyboard, is kept, and is graded'(visits) {
+  async "level 1 is won by keyboard, is graded, and is kept, also beside a friend's design"(visits) {
     const page = await opened(visits, '');
     assert.deepEqual(await failed(page), ['server']);
     await part(page, 'server-2').press('Enter');
@@ -65,7 +132,9 @@ export default {
     await role(page, 'won').filter({ hasText: 'level 3' }).waitFor();
     await role(page, 'watch').click();
     await role(page, 'account').waitFor();
+    await page.evaluate(() => globalThis.fastForward(() => false, 1000));
     assert.equal(await page.locator('.levels--bar .level--won').count(), 1);
+    await checkOwnDesignReturns(page);
   },
 
   async 'a cell opens as the run that the command line judges, and Back returns to the design'(visits) {
@@ -103,25 +172,7 @@ export default {
     assert.deepEqual(await failed(page), ['cache']);
   },
 
-  async 'on a phone a change can be undone, and a damaged address names its cause'(visits) {
-    const page = await opened(visits, `?level=4&${STORM}&lang=en`, PHONE);
-    await part(page, 'server-1').tap();
-    await page.locator('[name=queue][value=bounded]').tap();
-    await page.locator('[data-role=cell][data-incident=cache][data-passed=true]').waitFor({ state: 'attached' });
-    assert.deepEqual(await findings(page), []);
-    await role(page, 'done').tap();
-    await role(page, 'undo').tap();
-    await page.locator('[data-role=cell][data-incident=cache][data-passed=false]').waitFor();
-    assert.match(page.url(), /&lang=en$/);
-    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), PHONE.width);
-    const causes = { 'level=12': /no level `?12/, 'servers=9': /servers.*9/, 'fencing=on': /needs.*failover/, 'level=1&key=on': /level 2/ };
-    for (const [query, cause] of Object.entries(causes)) {
-      await page.evaluate((query) => (location.hash = `#/design?${query}`), query);
-      await role(page, 'problem').filter({ hasText: cause }).waitFor();
-    }
-  },
-
-  async 'a brief starts from the bare shop, is judged by its targets, and says what its win gave up'(visits) {
+  async 'a brief starts from the bare shop, is judged by its targets, says what its win gave up, and fits a projector'(visits) {
     const page = await opened(visits, '?brief=tickets');
     assert.deepEqual(await failed(page), ['deletion', 'rush']);
     assert.match(await role(page, 'targets').innerText(), /98\s% of pages.*1200\sms.*invented/s);
@@ -138,9 +189,10 @@ export default {
     await role(page, 'to-verdict').click();
     await page.locator('.lamp--out', { hasText: 'speed' }).waitFor();
     assert.equal(await page.locator('.levels--bar .level--won').getAttribute('data-level'), 'tickets');
+    await checkProjector(page);
   },
 
-  async 'three copies in three zones win the market, elect a leader on the stage, and end the game'(visits) {
+  async 'on a phone three copies in three zones win the market and elect a leader, a change can be undone, and a damaged address names its cause'(visits) {
     const page = await opened(visits, `?brief=market&${WINNING}`, { ...PHONE, lang: 'zh' });
     await part(page, 'standby').tap();
     await page.locator('[name=standby][value=raft]').tap();
@@ -154,21 +206,10 @@ export default {
     await role(page, 'watch').tap();
     await role(page, 'account').getByText(/任期 2 的领导者/).tap();
     await page.locator('[data-role=crowned]:not(:has([data-pick=node-3]))').waitFor();
-  },
 
-  async 'on a projector the whole board shows, clear of the last change and the tip about keys'(visits) {
-    const page = await opened(visits, `?brief=market&${WINNING}`, { width: 1280, height: 720 });
-    await part(page, 'standby').click();
-    await page.locator('[name=standby][value=raft]').click();
-    await role(page, 'news').getByText('It fixed').waitFor();
+    await afresh(page, `#/design?level=4&${STORM}&lang=en`);
     await failed(page);
-    await page.keyboard.press('Escape');
-    await page.locator('.drawing__keys').waitFor();
-    const selectors = ['.designer__board', '[data-role=news]', '.drawing__keys', '[data-part=third-zone]'];
-    const [board, news, keys, zone] = await Promise.all(selectors.map((it) => page.locator(it).boundingBox()));
-    const cut = await page.locator('.designer__board').evaluate((it) => it.scrollHeight - it.clientHeight);
-    const isClear = { news: news.y + news.height <= board.y, keys: keys.x >= zone.x + zone.width };
-    assert.deepEqual({ cut, ...isClear }, { cut: 0, news: true, keys: true });
+    await checkUndoAndDamage(page);
   },
 
   async 'a teacher writes a brief and sets it, and its win is graded and opens on its scorecard'(visits) {
@@ -210,8 +251,9 @@ export default {
     await role(page, 'won').getByText('Won with 9 coins').waitFor();
   },
 
-  async "a course's instructions reach the student, whose last level leads to handing in"(visits) {
-    const { page } = await visits.visit({ ...LAPTOP, path: '#/teach?own=0a1b&l=design:level-1&v=1' });
+  async "a course's instructions reach the student, whose last level leads to handing in, and counts by way of the lesson too"(visits) {
+    const course = 'own=0a1b&l=design:level-1&v=1';
+    const { page } = await visits.visit({ ...LAPTOP, path: `#/teach?${course}` });
     const instructions = 'By Friday,\n<b>in Moodle</b> & nowhere else.';
     await page.getByLabel('Instructions for your students').fill(instructions);
     assert.match(await role(page, 'workload').innerText(), /^Tasks set: 1\. Allow about 15 minutes/);
@@ -244,22 +286,7 @@ export default {
     await page.getByText('Its tasks: 1.').waitFor();
     await role(page, 'grading').waitFor();
     assert.equal(await role(page, 'first-seed').isVisible(), false, 'the course has no program');
-  },
-
-  async 'in a course with own seeds, a level that is won by way of the lesson counts'(visits) {
-    const course = 'own=0a1b&l=design:level-1&v=1';
-    const lesson = await visits.visit({ path: `#/lesson/design?course=${course}`, before: () => localStorage.setItem('netsplit.id.0a1b', 's1') });
-    const { page } = lesson;
-    await lesson.show('more');
-    await page.getByRole('link', { name: 'build a shop of your own' }).click();
-    await part(page, 'server-2').click();
-    await part(page, 'balancer').click();
-    await page.locator('[name=checks][value=shallow]').click();
-    await role(page, 'won').getByRole('button').click();
-    await role(page, 'name').fill('Ada');
-    const work = await written('work.csv', await page.locator('dialog[open] textarea').inputValue());
-    const { students } = netsplit('grade', work, '--course', course, '--marks').json;
-    assert.deepEqual(students.map(({ id, total }) => [id, total]), [['s1', 1]]);
+    await winByWayOfLesson(page, course);
   },
 
   async 'the search makes the winning design lose an order, and leads to Raft'(visits) {

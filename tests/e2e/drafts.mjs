@@ -1,10 +1,10 @@
-// A user's courses, stories, designs and programs survive reloads, other tabs, deletion and a full storage.
+// A user's courses, stories and briefs survive reloads, other tabs, deletion and a full storage.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { findings } from './access.mjs';
 import { LAPTOP } from './browser.mjs';
-import { fromRowMenu, toView } from './classroom.mjs';
+import { afresh, fromRowMenu, toView } from './classroom.mjs';
 
 const released = (file) => new URL(`../it/released/${file}`, import.meta.url);
 /** The contents of localStorage as release 0.1.6 wrote them. */
@@ -19,14 +19,61 @@ async function secondTab(page, hash) {
 }
 
 async function withStored(visits, stored, hash) {
-  const { page } = await visits.visit({ ...LAPTOP, path: '#/story' });
-  await page.evaluate(([stored, hash]) => Object.assign(localStorage, stored) && history.replaceState(null, '', hash), [stored, hash]);
-  await page.reload();
+  // A reload finds only what the page has kept.
+  const store = (stored) => performance.getEntriesByType('navigation')[0].type === 'navigate' && Object.assign(localStorage, stored);
+  const { page } = await visits.visit({ ...LAPTOP, path: hash, watched: (page) => page.addInitScript(store, stored) });
   return page;
 }
 
+/** What a full browser refused is saved once there is room. */
+async function checkFullStorage(page) {
+  await page.evaluate(() => {
+    // Fills the storage completely, with ever smaller items.
+    for (let size = 1 << 22, count = 0; size > 0; count += 1) {
+      try {
+        localStorage.setItem(`filler${count}`, 'x'.repeat(size));
+      } catch {
+        size >>= 1;
+      }
+    }
+  });
+  const restore = () => page.locator('[data-role=restore]').setInputFiles(released('courses-0.1.6.json').pathname);
+  await restore();
+  await page.getByText('refuses to keep').waitFor();
+  await page.evaluate(() => localStorage.clear());
+  await restore();
+  await page.getByText('refuses to keep').waitFor({ state: 'detached' });
+  await page.reload();
+  await page.getByText('出租车').waitFor();
+  assert.equal((await names(page)).length, 5);
+}
+
+/** Grade chooses a course by itself only if exactly one was handed out. */
+async function checkChoiceOfGrade(page) {
+  const handOut = async () => {
+    await page.getByRole('link', { name: 'Open the course' }).dispatchEvent('contextmenu');
+    await page.getByText('This version is saved').waitFor();
+  };
+  const gradeSays = async (words) => {
+    const tab = await secondTab(page, '#/teach/grade');
+    await tab.getByText(words).waitFor();
+    await tab.close();
+  };
+  const writeDraft = async (title) => {
+    await page.locator('[data-role=title]').fill(title);
+    await page.getByText('as a draft').waitFor();
+  };
+  await writeDraft('First');
+  await gradeSays('Without a course, every task');
+  await handOut();
+  await writeDraft('Second');
+  await gradeSays('The marks are for the course “First”');
+  await handOut();
+  await gradeSays('Without a course, every task');
+}
+
 export default {
-  async 'every deleted course comes back from the bin, also after a reload'(visits) {
+  async 'every deleted course comes back from the bin after a reload, and what a full browser refused is saved once there is room'(visits) {
     const page = await withStored(visits, OF_0_1_6, '#/teach/courses');
     for (const name of ['Week 9', 'Week 10']) await fromRowMenu(page, name, 'Delete');
     await page.reload();
@@ -36,33 +83,13 @@ export default {
     for (const name of ['Week 9', 'Week 10']) await page.getByRole('button', { name: `Bring back “${name}”` }).click();
     await page.locator('[data-role=bin]').waitFor({ state: 'detached' });
     assert.deepEqual(await names(page), ['Week 10', 'Week 9', 'Week 3: 重试', 'Week 9: 指向', '出租车']);
+
+    await afresh(page, '#/teach/courses');
+    await page.locator('[data-role=restore]').waitFor({ state: 'attached' });
+    await checkFullStorage(page);
   },
 
-  async 'Grade chooses a course by itself only if exactly one was handed out'(visits) {
-    const page = await withStored(visits, {}, '#/teach?l=locks&v=1');
-    const handOut = async () => {
-      await page.getByRole('link', { name: 'Open the course' }).dispatchEvent('contextmenu');
-      await page.getByText('This version is saved').waitFor();
-    };
-    const gradeSays = async (words) => {
-      const tab = await secondTab(page, '#/teach/grade');
-      await tab.getByText(words).waitFor();
-      await tab.close();
-    };
-    const writeDraft = async (title) => {
-      await page.locator('[data-role=title]').fill(title);
-      await page.getByText('as a draft').waitFor();
-    };
-    await writeDraft('First');
-    await gradeSays('Without a course, every task');
-    await handOut();
-    await writeDraft('Second');
-    await gradeSays('The marks are for the course “First”');
-    await handOut();
-    await gradeSays('Without a course, every task');
-  },
-
-  async 'a course stays as it was handed out, however its link was taken'(visits) {
+  async 'a course stays as it was handed out, however its link was taken, and Grade chooses it only if it is the only one'(visits) {
     const page = await withStored(visits, {}, '#/teach?l=locks&v=1');
     const link = page.getByRole('link', { name: 'Open the course' });
     const ways = {
@@ -70,7 +97,11 @@ export default {
       touch: () => link.dispatchEvent('pointercancel'),
       menu: () => link.dispatchEvent('contextmenu'),
       drag: () => page.locator('[data-role=course-link]').dispatchEvent('dragstart'),
-      address: async () => (await secondTab(page, await link.getAttribute('href'))).getByRole('heading', { name: 'address' }).waitFor(),
+      async address() {
+        const tab = await secondTab(page, await link.getAttribute('href'));
+        await tab.getByRole('heading', { name: 'address' }).waitFor();
+        await tab.close();
+      },
       draft() {},
     };
     for (const [title, take] of Object.entries(ways)) {
@@ -89,6 +120,9 @@ export default {
     await inRow(page, 'draft', 'Copy the link').click();
     assert.equal(await page.evaluate(() => window.copied), `${visits.address}#/course?l=locks&title=draft&v=1`);
     assert.deepEqual(await dates(), [...Array(5).fill('Handed out today'), 'Handed out on 12 January 2020']);
+
+    await afresh(page, '#/teach?l=locks&v=1');
+    await checkChoiceOfGrade(page);
   },
 
   async 'another tab changes neither the lecture nor the story in the editor'(visits) {
@@ -106,8 +140,15 @@ export default {
     await lecture.getByText('look in the bin').waitFor();
   },
 
-  async 'a saved brief opens as itself, and each tab keeps what it typed'(visits) {
+  async "a brief's form keeps what is no brief yet, a saved brief opens as itself, and each tab keeps what it typed"(visits) {
     const page = await withStored(visits, {}, '#/design?write=1');
+    await page.fill('[name=story]', '100 % & 更多');
+    await page.fill('[name=budget]', 'abc');
+    await page.reload();
+    assert.deepEqual([await page.inputValue('[name=story]'), await page.inputValue('[name=budget]')], ['100 % & 更多', 'abc']);
+    await page.getByRole('button', { name: 'Discard it' }).click();
+    assert.equal(await page.inputValue('[name=story]'), '');
+
     const open = async (name) => {
       await page.evaluate(() => (location.hash = '#/teach/courses'));
       await inRow(page, name, 'Edit').click();
@@ -128,30 +169,7 @@ export default {
     assert.deepEqual([await page.inputValue('[name=title]'), await other.inputValue('[name=title]')], ['C', 'D']);
   },
 
-  async 'what a full browser refused is saved once there is room'(visits) {
-    const page = await withStored(visits, {}, '#/teach/courses');
-    await page.evaluate(() => {
-      // Fills the storage completely, with ever smaller items.
-      for (let size = 1 << 22, count = 0; size > 0; count += 1) {
-        try {
-          localStorage.setItem(`filler${count}`, 'x'.repeat(size));
-        } catch {
-          size >>= 1;
-        }
-      }
-    });
-    const restore = () => page.locator('[data-role=restore]').setInputFiles(released('courses-0.1.6.json').pathname);
-    await restore();
-    await page.getByText('refuses to keep').waitFor();
-    await page.evaluate(() => localStorage.clear());
-    await restore();
-    await page.getByText('refuses to keep').waitFor({ state: 'detached' });
-    await page.reload();
-    await page.getByText('出租车').waitFor();
-    assert.equal((await names(page)).length, 5);
-  },
-
-  async 'typing in the course editor reads no story'(visits) {
+  async 'the course editor reads no story while one types, and says when a platform may refuse its link'(visits) {
     const page = await withStored(visits, OF_0_1_6, '#/teach?l=locks&v=1');
     await page.getByRole('checkbox', { name: /Week 3: 重试/ }).check();
     await page.locator('[data-role=title]').click();
@@ -167,37 +185,8 @@ export default {
     await page.waitForURL(/title=Week%2011/);
     const keys = await page.evaluate(() => window.keysRead);
     assert.deepEqual(['my-courses', 'my-stories'].map((list) => keys.some((key) => key.includes(list))), [true, false]);
-  },
 
-  async "a design comes back after a friend's was changed in its place"(visits) {
-    const page = await withStored(visits, { 'netsplit.drafts.design': 'level=1&servers=2&checks=shallow' }, '#/design?level=1&servers=4');
-    await page.click('[data-role=start-again]');
-    await page.reload();
-    await page.getByText('Your other designs (1)').click();
-    await page.getByRole('link', { name: 'Open your design for 12 coins' }).click();
-    await page.getByText('Won with 12 coins').waitFor();
-  },
-
-  async "a brief's form keeps what was typed, also if that is no brief yet"(visits) {
-    const page = await withStored(visits, {}, '#/design?write=1');
-    await page.fill('[name=story]', '100 % & 更多');
-    await page.fill('[name=budget]', 'abc');
-    await page.reload();
-    assert.deepEqual([await page.inputValue('[name=story]'), await page.inputValue('[name=budget]')], ['100 % & 更多', 'abc']);
-    await page.getByRole('button', { name: 'Discard it' }).click();
-    assert.equal(await page.inputValue('[name=story]'), '');
-  },
-
-  async 'the oldest of many Python drafts stays'(visits) {
-    const earlier = Array.from({ length: 12 }, (_, nth) => `# ${nth}`).join('\0');
-    const stored = { 'netsplit.workshop.earlier.counter': earlier, 'netsplit.workshop.draft.counter': '# mine' };
-    const page = await withStored(visits, stored, '#/lesson/workshop?task=counter');
-    await page.locator('[data-role=starter]').dispatchEvent('click');
-    await page.locator('[data-role=earlier]').nth(12).waitFor({ state: 'attached' });
-  },
-
-  async 'a course whose link a platform may refuse says so'(visits) {
-    const page = await withStored(visits, {}, `#/teach?my=2.${'a'.repeat(2000)}&l=retry&v=1`);
+    await afresh(page, `#/teach?my=2.${'a'.repeat(2000)}&l=retry&v=1`);
     await page.locator('[data-role=long-link]').waitFor();
   },
 };

@@ -19,23 +19,18 @@ async function grade(page, file) {
   await page.locator('[data-role=account]').waitFor();
 }
 
-export default {
-  async 'every format gives the marks of the command line'(visits) {
-    for (const [course, files] of [
-      [MOODLE, ['moodle/quiz-responses.ods', 'moodle/quiz-responses.json', 'moodle/scorm-interactions.xlsx', 'moodle/hw1-worksheet.csv']],
-      [ONE_TASK, ['public/2e/form.csv', 'public/4c/hw.mbox', 'public/7g/a.xls']],
-      [ONE_TASK, ['quirks/thunderbird-mixed.mbox', 'quirks/header-like.zip', 'quirks/comment.ods']],
-    ]) {
-      const page = await grader(visits, course);
-      for (const file of files.map(caseOf)) {
-        await grade(page, file);
-        assert.equal(String(await saved(page, 'save-marks')), printed('grade', file, '--course', course, '--marks').stdout, file);
-      }
-    }
-  },
+async function checkFormats(page, course, files) {
+  for (const file of files.map(caseOf)) {
+    await grade(page, file);
+    assert.equal(String(await saved(page, 'save-marks')), printed('grade', file, '--course', course, '--marks').stdout, file);
+  }
+}
 
-  async 'a gradebook is filled only when its students and its maximum are clear'(visits) {
+export default {
+  async "Moodle's formats give the marks of the command line, and a gradebook is filled only when its students and its maximum are clear"(visits) {
     const page = await grader(visits, MOODLE);
+    await checkFormats(page, MOODLE, ['moodle/quiz-responses.ods', 'moodle/quiz-responses.json', 'moodle/scorm-interactions.xlsx', 'moodle/hw1-worksheet.csv']);
+
     const choose = (name) => page.locator('[data-role=gradebook]').setInputFiles(caseOf(`moodle/${name}`));
     const filled = (download, book, ...more) => printed('grade', caseOf(`moodle/${download}`), '--course', MOODLE, '--into', caseOf(`moodle/${book}`), ...more).stdout;
     await grade(page, caseOf('moodle/group-swap.zip'));
@@ -58,8 +53,11 @@ export default {
     assert.deepEqual(await findings(page), []);
   },
 
-  async 'decomposed names match, and a gradebook keeps its bytes and its excuses'(visits) {
+  async 'other formats give those marks too, decomposed names match, and a gradebook keeps its bytes and its excuses'(visits) {
     const page = await grader(visits, ONE_TASK);
+    await checkFormats(page, ONE_TASK, ['public/2e/form.csv', 'public/4c/hw.mbox', 'public/7g/a.xls']);
+    await checkFormats(page, ONE_TASK, ['quirks/thunderbird-mixed.mbox', 'quirks/header-like.zip', 'quirks/comment.ods']);
+
     const book = (grade) => Buffer.from(`name,student id,grade\r\n"Zoë Müller",s101,${grade}\r\nBo Sample,s102,EX\r\n`, 'latin1');
     await grade(page, ['quirks/mac-names.zip', 'quirks/count.xlsx'].map(caseOf));
     await page.getByText('count.xlsx: skipped').waitFor();
@@ -70,7 +68,7 @@ export default {
     assert.deepEqual(await findings(page, '[data-role=filling]'), []);
   },
 
-  async 'a run that may be part of the question gets no marks until the teacher has said whose it is'(visits) {
+  async 'the teacher settles what is not clear: whose a shared run is, and the columns, from a list or by a roster'(visits) {
     const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
     const form = await written('form.csv', `Name,Answer,Vihje\nAda,${other},${one}\nBo,,${one}\nCy,,${one}\n`);
     const page = await grader(visits, ONE_TASK);
@@ -79,19 +77,15 @@ export default {
     await page.locator('[data-role=shared-runs]').selectOption({ index: 1 });
     const { stdout } = printed('grade', form, '--course', ONE_TASK, '--marks', '--ignore-shared-runs');
     assert.equal(String(await saved(page, 'save-marks')), stdout);
-  },
 
-  async 'columns that are not clear are chosen from a list, or settled by a roster'(visits) {
-    const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
-    const form = await written('form.csv', `Name,Code,Answer\nSam,a7001,${one}\nSam,a7002,${other}\n`);
-    const page = await grader(visits, ONE_TASK);
+    const namesakes = await written('form.csv', `Name,Code,Answer\nSam,a7001,${one}\nSam,a7002,${other}\n`);
     const names = async () => (await page.locator('[data-role=marks]').waitFor(), page.locator('[data-role=marks] tbody th').allTextContents());
-    await grade(page, form);
+    await grade(page, namesakes);
     await page.locator('[data-role=id-column]').selectOption('Code');
     assert.deepEqual(await findings(page), []);
     await page.locator('[data-role=use-columns]').click();
     assert.deepEqual(await names(), ['Sam (a7001)', 'Sam (a7002)']);
-    await grade(page, form);
+    await grade(page, namesakes);
     await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', 'Sam One,a7001\nSam Two,a7002\n'));
     assert.deepEqual(await names(), ['Sam One', 'Sam Two']);
   },

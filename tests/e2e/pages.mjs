@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { findings } from './access.mjs';
 import { solve } from './classroom.mjs';
 import { netsplit } from './cli.mjs';
-import { AT_START, INSPECTING, PHONE } from './browser.mjs';
+import { AT_START, PHONE } from './browser.mjs';
 import { tagged } from './tags.mjs';
 const PAGES = ['#/tasks', '#/teach', '#/teach?l=retry&v=1', '#/teach/courses', '#/teach/quizzes', '#/teach/grade', '#/course?l=raft:two-terms;retry&v=1', '#/guide', '#/guide/raft', '#/broken/raft', '#/compare/pre-vote', '#/history'];
 const BESIDE = ['#/?lessons', '#/broken/famous', '#/design', '#/broken', '#/teach'];
@@ -45,6 +45,12 @@ async function shown(page, name) {
   await page.waitForFunction(() => [...document.querySelectorAll('.task h3')].every((it) => !/^[a-z]/.test(it.textContent)));
 }
 
+async function switchLanguage(lesson, lang) {
+  await lesson.page.locator('[data-role=language]').click();
+  await lesson.page.locator(`html[lang=${lang}]`).waitFor();
+  await lesson.loaded();
+}
+
 async function overflow(page) {
   return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 }
@@ -62,19 +68,240 @@ async function imported(page, text, said) {
   await page.locator('[data-role=said]').filter({ hasText: said }).waitFor();
 }
 
+/** From Raft's variants to the list of all that are broken, and on to a run that fails its check. */
+async function playBrokenVariant(lesson) {
+  await lesson.show('variants');
+  await lesson.page.locator('#panel-variants').getByRole('link', { name: 'Broken on purpose' }).click();
+  const { page } = lesson;
+  await shown(page, 'broken');
+  assert.equal(await page.locator('details[data-lesson]').count(), 1);
+  await page.getByRole('link', { name: 'All lessons' }).click();
+  await page.waitForFunction(() => document.querySelectorAll('details[data-lesson]').length > 1);
+  for (const { id, params } of netsplit('lessons').json.lessons) {
+    const { choices, default: correct } = params.find(({ key }) => key === 'variant');
+    const listed = await page.locator(`[data-lesson=${id}] [data-variant]`).evaluateAll((all) => all.map((it) => it.dataset.variant));
+    assert.deepEqual(listed, choices.filter((name) => name !== correct), id);
+  }
+  await page.locator('[data-lesson=raft] > summary').click();
+  await page.locator('[data-lesson=raft] [data-variant=vote-not-persisted] h3 a').click();
+  await page.waitForFunction(() => document.activeElement?.dataset.variant === 'vote-not-persisted');
+  assert.match(page.url(), /#\/broken\/raft\/vote-not-persisted$/);
+  const run = page.locator('[data-variant=vote-not-persisted]').getByRole('link', { name: /Show me a run/ });
+  await run.click();
+  await page.locator('.banner').waitFor();
+  await lesson.lookInside(true);
+  await page.locator('#tab-checks').click();
+  await lesson.play();
+  await lesson.skipTo('.check-row--bad');
+  await page.locator('.check-row--bad').first().waitFor();
+}
+
+async function solveBesideAnotherTab(lesson, address) {
+  const other = await lesson.context.newPage();
+  await other.goto(`${address}#/tasks`);
+  await shown(other, 'tasks');
+  assert.equal(await other.locator('.task--solved').count(), 0);
+  await solve(lesson);
+  await other.locator('[data-id=two-terms].task--solved').waitFor();
+  assert.equal(await other.locator('.task--solved').count(), 1);
+  await other.close();
+}
+
+/** The map says how many tasks are solved, as the open tab Tasks does. */
+async function checkCountOnMap(lesson) {
+  await lesson.page.locator('#panel-tasks .task--solved').first().waitFor();
+  const count = await lesson.page.locator('#panel-tasks .task--solved').count();
+  await lesson.toMap();
+  await lesson.page.locator('.map [data-lesson=raft]').getByText(`tasks solved: ${count}`).waitFor();
+  assert.equal(await lesson.page.locator('.map').getByText('tasks solved').count(), 1, 'and of no other lesson');
+}
+
+/** The command line and a teacher's page grade a line and an exported file alike. */
+async function checkGrades(teach, line, text) {
+  const folder = await mkdtemp(join(tmpdir(), 'netsplit-'));
+  await writeFile(join(folder, 'class.csv'), `${line}\nBob,raft/two-termz,${line.split(',').at(-1)}\n`);
+  await writeFile(join(folder, 'ada.json'), text);
+  const { submissions } = netsplit('grade', folder).json;
+  const rows = submissions.map(({ name, task, solved, why }) => [name, task, solved, why]);
+  assert.ok(rows.some(([name, task, solved]) => name === 'Lovelace, Ada' && task === 'raft/two-terms' && solved), rows.join('\n'));
+
+  await teach.revisit('#/teach/grade');
+  await shown(teach.page, 'teach');
+  const grading = teach.page.locator('[data-role=grading]');
+  await grading.locator('input[type=file]').first().setInputFiles(['ada.json', 'class.csv'].map((file) => join(folder, file)));
+  await teach.page.waitForFunction((count) => document.querySelectorAll('[data-solved]').length === count, rows.length);
+  const graded = await grading.locator('[data-solved]').evaluateAll((all) =>
+    all.map((row) => [row.cells[0].textContent, row.cells[1].textContent, row.dataset.solved === 'true', row.cells[3].textContent]),
+  );
+  const titles = { 'raft/two-terms': 'Two leaders, one after the other' };
+  assert.deepEqual(graded, rows.map(([name, id, ...rest]) => [name, titles[id] ?? id, ...rest]));
+}
+
+/** A browser that has solved nothing takes an exported file, refuses bad ones, and forgets only when told to. */
+async function checkImport(other, text, solved) {
+  await other.follow('#/tasks');
+  await shown(other.page, 'tasks');
+  assert.equal(await other.page.locator('.task--solved').count(), 0);
+  for (const [bad, why] of [
+    ['name,task,link', /is not homework/],
+    [text.slice(0, -30), /is damaged/],
+    [text.replace('"version": 1', '"version": 7'), /newer version/],
+    [' '.repeat(5_000_000), /too large/],
+  ]) {
+    await imported(other.page, bad, why);
+    assert.equal(await other.page.locator('.task--solved').count(), 0);
+  }
+  const forged = JSON.parse(text);
+  forged.solved.raft = { 'lost-entry': forged.solved.raft['two-terms'] };
+  await imported(other.page, JSON.stringify(forged), /0 added.* 1 left out: the run does not solve/);
+  assert.equal(await other.page.locator('.task--solved').count(), 0, 'a run is played before it is believed');
+  await imported(other.page, text, new RegExp(`${solved} added`));
+  assert.equal(await other.page.locator('.task--solved').count(), solved);
+  assert.equal(await other.page.getByLabel('Your name').inputValue(), 'Ada');
+  await imported(other.page, text, /0 added/);
+  await imported(other.page, 'nonsense', /is not homework/);
+  assert.equal(await other.page.locator('.task--solved').count(), solved, 'a bad file loses nothing');
+  await other.button('Forget all…').click();
+  await other.button('No, keep it').click();
+  assert.equal(await other.page.locator('.task--solved').count(), solved);
+  await other.button('Forget all…').click();
+  await other.button('Yes, forget everything').click();
+  await other.page.getByText('Everything has been forgotten.').waitFor();
+  await other.page.reload();
+  await shown(other.page, 'tasks');
+  assert.equal(await other.page.locator('.task--solved').count(), 0);
+}
+
+/** A task in My homework leads to its lesson, which opens at it and as it asks. */
+async function followTask(page) {
+  await shown(page, 'tasks');
+  // A lesson with solved tasks is open already.
+  const folded = page.locator('[data-lesson=raft]:not([open]) > summary');
+  if (await folded.isVisible()) await folded.click();
+  const task = page.locator('[data-lesson=raft] [data-id=break-vote]');
+  await task.locator('summary').first().click();
+  await task.locator('.prose').waitFor();
+  await task.locator('h3 a').click();
+  await page.locator('.task--asked[data-id=break-vote] .prose').first().waitFor();
+  await page.locator('[data-role=on-purpose]').waitFor();
+  const isInSight = () => {
+    const { top, bottom } = document.querySelector('.task--asked h2').getBoundingClientRect();
+    return top >= 0 && bottom <= innerHeight;
+  };
+  await page.waitForFunction(isInSight);
+}
+
+async function chooseRaftByKeyboard(page) {
+  await page.locator('[data-choice=raft]').focus();
+  await page.keyboard.press('Space');
+  await page.locator('[data-role=course-link]').waitFor();
+  assert.equal(await page.evaluate(() => document.activeElement.dataset.choice), 'raft', 'the focus stays');
+  for (let press = 0; press < 3; press++) await page.keyboard.press('Tab');
+  const inside = await page.evaluate(() => document.activeElement.closest('[data-lesson]').dataset.lesson);
+  assert.equal(inside, 'raft');
+}
+
+/** Makes `COURSE` in the editor. */
+async function makeCourse(teach) {
+  await chooseRaftByKeyboard(teach.page);
+  // The lessons stand in the order in which they were ticked.
+  await teach.page.locator('[data-choice=raft]').uncheck();
+  for (const id of ['retry', 'raft']) await teach.page.locator(`[data-choice=${id}]`).check();
+  for (const all of await teach.page.locator('[data-role=tasks] [data-role=all]').all()) await all.click();
+  await teach.page.locator('[data-lesson=raft]').getByText('They are not homework').click();
+  const boxes = (role) => teach.page.locator(`[data-lesson=raft] [data-role=${role}] input`);
+  for (const [role, kept] of [['tasks', 'two-terms'], ['variants', 'vote-not-persisted']]) {
+    for (const box of await boxes(role).all()) {
+      if ((await box.getAttribute('data-choice')) !== kept) await box.uncheck();
+    }
+  }
+  await teach.page.locator('[value=en]').check();
+  await teach.page.getByLabel('Course title').fill('Week 3');
+  // The choice outlives the language switch and a reload.
+  await teach.page.locator('[data-role=language]').click();
+  await teach.page.getByText('发给班级的链接').waitFor();
+  await teach.page.reload();
+  await shown(teach.page, 'teach');
+  const address = await teach.page.locator('[data-role=course-link]').inputValue();
+  assert.equal(address.slice(address.indexOf('#')), `#/course?${COURSE}`);
+}
+
+/** Raft shows only what `COURSE` took of it, and each of its links stays in the course. */
+async function checkNoWayOut(course) {
+  await course.show('variants');
+  assert.equal(await course.page.locator('.variant').count(), 2);
+  assert.equal(await course.page.locator('.variants').getByRole('link').count(), 0, 'no way out of the course');
+  await course.show('setup');
+  assert.equal(await course.page.locator('[data-key=variant] option').count(), 2);
+  assert.equal(await course.page.locator('[data-role=language]').count(), 0);
+  await course.show('more');
+  assert.equal(await course.page.locator('.solutions li').count(), 1, 'the solution of the one task');
+  await course.page.locator('.reader').getByRole('link', { name: 'Show me a run' }).first().click();
+  await course.page.locator('.banner').waitFor();
+  assert.match(course.page.url(), /course=l=retry/, 'a stored run leads out of no course');
+  await (await course.unfold('picker')).getByRole('link', { name: 'The course' }).click();
+  await shown(course.page, 'course');
+  assert.equal(await course.page.locator('h1').textContent(), 'Week 3');
+}
+
+/** A student's sheet has the questions of the guide, and none of its answers. */
+async function checkSheet(page) {
+  const answer = page.locator('details .prose').first();
+  const words = (await answer.textContent()).trim();
+  await page.getByRole('link', { name: "Student's sheet" }).click();
+  await page.locator('.beside__lines').first().waitFor();
+  assert.ok((await page.locator('article').count()) > 10);
+  assert.ok(!(await page.locator('main').textContent()).includes(words));
+  assert.equal(await page.locator('main details, main hr, main a[href*="show="]').count(), 0);
+}
+
+const hrefs = (links) => links.evaluateAll((all) => all.map((it) => it.getAttribute('href')));
+
+/** The bar leads to the pages from anywhere but a lesson. A phone has them in a menu. Opening a course would add a link. */
+async function checkBar(lesson, { touch } = {}) {
+  const { page } = lesson;
+  for (const path of ['#/', '#/tasks', '#/broken/raft', '#/nowhere']) {
+    await lesson.follow(path);
+    const links = page.locator('.bar__pages a');
+    assert.deepEqual(await hrefs(links), BESIDE);
+    if (touch) {
+      assert.equal(await links.first().isVisible(), false);
+      await page.locator('.bar__more').tap();
+    }
+    await page.locator('.bar__pages a[href="#/teach"]').click();
+    await shown(page, 'teach');
+    assert.equal(await links.first().isVisible(), !touch, 'the menu closes');
+  }
+}
+
+async function checkFit(page, where) {
+  assert.ok((await overflow(page)) <= 0, `${where} is wider than the screen`);
+  const small = await page.locator('.beside .btn, .beside .check, .beside nav a').evaluateAll((all) =>
+    all
+      .map((it) => ({ name: it.textContent, area: it.getBoundingClientRect() }))
+      .filter(({ area }) => area.width > 0 && (area.height < 43.5 || area.width < 43.5))
+      .map(({ name }) => name),
+  );
+  assert.deepEqual(small, [], where);
+}
+
 export default {
-  async 'famous failures can be played from the home page on'(visits) {
-    for (const lang of ['en', 'zh']) {
-      const { page } = await visits.visit({ path: '', lang });
-      await page.locator('main a[href="#/broken/famous"]').click();
-      const failures = page.locator('[data-famous]');
+  async 'famous failures and what is broken on purpose can be found, linked and played'(visits) {
+    const lesson = await visits.visit({ ...AT_START, path: '', lang: 'zh' });
+    const { page } = lesson;
+    await page.locator('main a[href="#/broken/famous"]').click();
+    const failures = page.locator('[data-famous]');
+    for (const lang of ['zh-CN', 'en']) {
+      if (lang === 'en') await switchLanguage(lesson, lang);
       await failures.first().waitFor();
       assert.ok((await failures.count()) >= 10);
       assert.equal(await failures.locator('svg').count(), await failures.count(), 'each has a picture');
-      assert.deepEqual(await findings(page), []);
-      await failures.filter({ hasText: 'Cloudflare' }).locator('.tile__link').click();
-      await page.locator('[data-role=run]').waitFor();
+      assert.deepEqual(await findings(page), [], lang);
     }
+    await failures.filter({ hasText: 'Cloudflare' }).locator('.tile__link').click();
+    await page.locator('[data-role=run]').waitFor();
+    await lesson.follow('#/lesson/raft');
+    await playBrokenVariant(lesson);
   },
 
   async 'runs stand side by side: what is broken in one is broken in all, and what differs is counted'(visits) {
@@ -86,7 +313,8 @@ export default {
     const answers = () => page.locator('.beside__wide tbody tr').evaluateAll((rows) => rows.map((row) => Number(row.cells[3].textContent)));
     for (let skips = 0; skips < 2; skips++) {
       await page.getByRole('button', { name: 'Skip 10 s' }).click();
-      await page.waitForFunction((s) => parseFloat(document.querySelector('[data-role=now]').textContent) >= s, 10 * (skips + 1));
+      const skip = (s) => globalThis.fastForward(() => parseFloat(document.querySelector('[data-role=now]').textContent) >= s, 5000);
+      assert.ok(await page.evaluate(skip, 10 * (skips + 1)));
     }
     const [without, withIt] = await answers();
     assert.ok(without + 10 < withIt, `${without} and ${withIt} answers`);
@@ -114,10 +342,10 @@ export default {
     await page.locator('.notice--bad').waitFor();
   },
 
-  async 'what is solved is handed in as a line, which the command line and the page grade alike'(visits) {
+  async 'what is solved shows in another tab and on the map, outlives a reload, is graded, and goes to another browser'(visits) {
     const lesson = await visits.visit(AT_START);
     await lesson.context.grantPermissions(['clipboard-read', 'clipboard-write']);
-    await solve(lesson);
+    await solveBesideAnotherTab(lesson, visits.address);
     await lesson.tab('Tasks').click();
     await lesson.page.locator('#panel-tasks [data-id=two-terms] [data-role=hand-in]').click();
     const dialog = lesson.page.locator('dialog[open]');
@@ -126,8 +354,8 @@ export default {
     await dialog.getByText('Copied.').waitFor();
     const line = await lesson.page.evaluate(() => navigator.clipboard.readText());
     await dialog.getByRole('button', { name: 'Close' }).click();
-    const folder = await mkdtemp(join(tmpdir(), 'netsplit-'));
-    await writeFile(join(folder, 'class.csv'), `${line}\nBob,raft/two-termz,${line.split(',').at(-1)}\n`);
+    await checkCountOnMap(lesson);
+    await lesson.page.goBack();
 
     await toHomework(lesson);
     assert.match(await lesson.page.title(), /^My homework/);
@@ -136,30 +364,7 @@ export default {
     await lesson.page.locator('[data-role=hand-in-all]').click();
     assert.ok((await dialog.locator('textarea').inputValue()).split('\n').includes(line), 'the name is remembered');
     await dialog.getByRole('button', { name: 'Close' }).click();
-    await writeFile(join(folder, 'ada.json'), await exported(lesson.page));
-    const { submissions } = netsplit('grade', folder).json;
-    const rows = submissions.map(({ name, task, solved, why }) => [name, task, solved, why]);
-    assert.ok(rows.some(([name, task, solved]) => name === 'Lovelace, Ada' && task === 'raft/two-terms' && solved), rows.join('\n'));
-
-    const teach = await visits.visit({ path: '#/teach/grade' });
-    await shown(teach.page, 'teach');
-    const grading = teach.page.locator('[data-role=grading]');
-    await grading.locator('input[type=file]').first().setInputFiles(['ada.json', 'class.csv'].map((file) => join(folder, file)));
-    await teach.page.waitForFunction((count) => document.querySelectorAll('[data-solved]').length === count, rows.length);
-    const graded = await grading.locator('[data-solved]').evaluateAll((all) =>
-      all.map((row) => [row.cells[0].textContent, row.cells[1].textContent, row.dataset.solved === 'true', row.cells[3].textContent]),
-    );
-    const titles = { 'raft/two-terms': 'Two leaders, one after the other' };
-    assert.deepEqual(graded, rows.map(([name, id, ...rest]) => [name, titles[id] ?? id, ...rest]));
-    await task.getByRole('link', { name: /Open the run/ }).click();
-    await lesson.page.locator('.banner').waitFor();
-    assert.ok((await lesson.status()).step > 0);
-  },
-
-  async 'homework outlives a reload, and goes to another browser as a file'(visits) {
-    const lesson = await visits.visit(AT_START);
-    await solve(lesson);
-    await toHomework(lesson);
+    const toGrade = await exported(lesson.page);
     await lesson.page.getByLabel('Your name').fill('Ada');
     await lesson.page.reload();
     await shown(lesson.page, 'tasks');
@@ -167,42 +372,21 @@ export default {
     const solved = await lesson.page.locator('.task--solved').count();
     assert.ok(solved > 0);
     const text = await exported(lesson.page);
-    const other = await visits.visit({ path: '#/tasks' });
-    await shown(other.page, 'tasks');
-    assert.equal(await other.page.locator('.task--solved').count(), 0);
-    for (const [bad, why] of [
-      ['name,task,link', /is not homework/],
-      [text.slice(0, -30), /is damaged/],
-      [text.replace('"version": 1', '"version": 7'), /newer version/],
-      [' '.repeat(5_000_000), /too large/],
-    ]) {
-      await imported(other.page, bad, why);
-      assert.equal(await other.page.locator('.task--solved').count(), 0);
-    }
-    const forged = JSON.parse(text);
-    forged.solved.raft = { 'lost-entry': forged.solved.raft['two-terms'] };
-    await imported(other.page, JSON.stringify(forged), /0 added.* 1 left out: the run does not solve/);
-    assert.equal(await other.page.locator('.task--solved').count(), 0, 'a run is played before it is believed');
-    await imported(other.page, text, new RegExp(`${solved} added`));
-    assert.equal(await other.page.locator('.task--solved').count(), solved);
-    assert.equal(await other.page.getByLabel('Your name').inputValue(), 'Ada');
-    await imported(other.page, text, /0 added/);
-    await imported(other.page, 'nonsense', /is not homework/);
-    assert.equal(await other.page.locator('.task--solved').count(), solved, 'a bad file loses nothing');
-    await other.button('Forget all…').click();
-    await other.button('No, keep it').click();
-    assert.equal(await other.page.locator('.task--solved').count(), solved);
-    await other.button('Forget all…').click();
-    await other.button('Yes, forget everything').click();
-    await other.page.getByText('Everything has been forgotten.').waitFor();
-    await other.page.reload();
-    await shown(other.page, 'tasks');
-    assert.equal(await other.page.locator('.task--solved').count(), 0);
+    await task.getByRole('link', { name: /Open the run/ }).click();
+    await lesson.page.locator('.banner').waitFor();
+    assert.ok((await lesson.status()).step > 0);
+
+    await checkGrades(lesson, line, toGrade);
+    await checkImport(lesson, text, solved);
   },
 
   async 'a browser that keeps nothing is told of once, and homework can still be exported'(visits) {
-    for (const before of [full, forbidden]) {
-      const lesson = await visits.visit({ ...AT_START, before });
+    const lesson = await visits.visit({ ...AT_START, before: full });
+    for (const storage of [full, forbidden]) {
+      if (storage === forbidden) {
+        await lesson.page.addInitScript(forbidden);
+        await lesson.revisit('#/lesson/raft');
+      }
       await solve(lesson);
       const told = lesson.page.locator('.notices').getByText('Your browser could not save this');
       await told.waitFor();
@@ -217,48 +401,7 @@ export default {
     }
   },
 
-  async 'what is solved in one tab shows in another'(visits) {
-    const lesson = await visits.visit(AT_START);
-    const other = await lesson.context.newPage();
-    await other.goto(`${visits.address}#/tasks`);
-    await shown(other, 'tasks');
-    assert.equal(await other.locator('.task--solved').count(), 0);
-    await solve(lesson);
-    await other.locator('[data-id=two-terms].task--solved').waitFor();
-    assert.equal(await other.locator('.task--solved').count(), 1);
-  },
-
-  async 'a task leads to its lesson, which opens at it and as it asks'(visits) {
-    for (const screen of [{}, PHONE]) {
-      const { page } = await visits.visit({ ...screen, path: '#/tasks' });
-      await shown(page, 'tasks');
-      await page.locator('[data-lesson=raft] > summary').click();
-      const task = page.locator('[data-lesson=raft] [data-id=break-vote]');
-      await task.locator('summary').first().click();
-      await task.locator('.prose').waitFor();
-      await task.locator('h3 a').click();
-      await page.locator('.task--asked[data-id=break-vote] .prose').first().waitFor();
-      await page.locator('[data-role=on-purpose]').waitFor();
-      const isInSight = () => {
-        const { top, bottom } = document.querySelector('.task--asked h2').getBoundingClientRect();
-        return top >= 0 && bottom <= innerHeight;
-      };
-      await page.waitForFunction(isInSight);
-    }
-  },
-
-  async 'the map says how many tasks of a lesson are solved'(visits) {
-    const lesson = await visits.visit(AT_START);
-    await solve(lesson);
-    await lesson.tab('Tasks').click();
-    await lesson.page.locator('#panel-tasks .task--solved').first().waitFor();
-    const count = await lesson.page.locator('#panel-tasks .task--solved').count();
-    await lesson.toMap();
-    await lesson.page.locator('.map [data-lesson=raft]').getByText(`tasks solved: ${count}`).waitFor();
-    assert.equal(await lesson.page.locator('.map').getByText('tasks solved').count(), 1, 'and of no other lesson');
-  },
-
-  async 'what older visits kept still reads as solved'(visits) {
+  async 'what older visits kept still reads as solved, and an open task leads to its lesson'(visits) {
     const before = () => localStorage.setItem('netsplit.solved.raft', 'two-terms lost-entry');
     const lesson = await visits.visit({ before });
     await lesson.tab('Tasks').click();
@@ -267,38 +410,26 @@ export default {
     await toHomework(lesson);
     const task = lesson.page.locator('[data-id=two-terms]');
     await task.getByText('Its run was not saved').waitFor();
+    await followTask(lesson.page);
   },
 
   async 'a teacher makes a course, and a class takes it'(visits) {
-    const teach = await visits.visit({ path: '#/teach?l=&v=1' });
-    await shown(teach.page, 'teach');
-    await teach.page.locator('[data-choice=retry]').check();
-    await teach.page.locator('[data-choice=raft]').check();
-    for (const all of await teach.page.locator('[data-role=tasks] [data-role=all]').all()) await all.click();
-    await teach.page.locator('[data-lesson=raft]').getByText('They are not homework').click();
-    const boxes = (role) => teach.page.locator(`[data-lesson=raft] [data-role=${role}] input`);
-    for (const [role, kept] of [['tasks', 'two-terms'], ['variants', 'vote-not-persisted']]) {
-      for (const box of await boxes(role).all()) {
-        if ((await box.getAttribute('data-choice')) !== kept) await box.uncheck();
-      }
-    }
-    await teach.page.locator('[value=en]').check();
-    await teach.page.getByLabel('Course title').fill('Week 3');
-    // The choice outlives the language switch and a reload.
-    await teach.page.locator('[data-role=language]').click();
-    await teach.page.getByText('发给班级的链接').waitFor();
-    await teach.page.reload();
-    await shown(teach.page, 'teach');
-    const address = await teach.page.locator('[data-role=course-link]').inputValue();
-    assert.equal(address.slice(address.indexOf('#')), `#/course?${COURSE}`);
-
-    const course = await visits.visit({ ...AT_START, path: address.slice(address.indexOf('#')), lang: 'zh' });
+    const course = await visits.visit({ ...AT_START, path: '#/teach?l=&v=1', lang: 'zh' });
+    await switchLanguage(course, 'en');
+    await shown(course.page, 'teach');
+    await makeCourse(course);
+    await course.revisit(`#/course?${COURSE}`);
     await shown(course.page, 'course');
     assert.equal(await course.page.locator('h1').textContent(), 'Week 3');
     assert.equal(await course.page.evaluate(() => document.documentElement.lang), 'en', 'its one language is worn');
     assert.equal(await course.page.locator('[data-role=language]').count(), 0);
     const lessons = await course.page.locator('[data-lesson]').evaluateAll((all) => all.map((it) => it.dataset.lesson));
     assert.deepEqual(lessons, ['retry', 'raft']);
+    assert.equal(await course.page.locator('[data-role=framed]').count(), 0, 'only a frame is warned of');
+    await course.page.locator('[data-lesson=retry]').getByRole('link', { name: /Open the lesson/ }).click();
+    await course.page.waitForSelector('[data-role=run]');
+    await (await course.unfold('picker')).getByRole('link', { name: 'The course' }).click();
+    await shown(course.page, 'course');
     await course.page.locator('[data-lesson=raft]').getByRole('link', { name: /Open the lesson/ }).click();
     await course.page.waitForSelector('[data-role=run]');
     await course.page.getByRole('link', { name: 'The course · Week 3' }).waitFor();
@@ -316,20 +447,7 @@ export default {
     await shown(course.page, 'course');
     await course.page.goBack();
     await course.page.goBack();
-    await course.show('variants');
-    assert.equal(await course.page.locator('.variant').count(), 2);
-    assert.equal(await course.page.locator('.variants').getByRole('link').count(), 0, 'no way out of the course');
-    await course.show('setup');
-    assert.equal(await course.page.locator('[data-key=variant] option').count(), 2);
-    assert.equal(await course.page.locator('[data-role=language]').count(), 0);
-    await course.show('more');
-    assert.equal(await course.page.locator('.solutions li').count(), 1, 'the solution of the one task');
-    await course.page.locator('.reader').getByRole('link', { name: 'Show me a run' }).first().click();
-    await course.page.locator('.banner').waitFor();
-    assert.match(course.page.url(), /course=l=retry/, 'a stored run leads out of no course');
-    await (await course.unfold('picker')).getByRole('link', { name: 'The course' }).click();
-    await shown(course.page, 'course');
-    assert.equal(await course.page.locator('h1').textContent(), 'Week 3');
+    await checkNoWayOut(course);
     // From now on it is found without its link.
     await course.page.goto(`${visits.address}#/`);
     await course.page.locator('.bar__pages').getByRole('link', { name: 'My work' }).click();
@@ -337,18 +455,7 @@ export default {
     await course.page.locator('[data-page=course] h1:text-is("Week 3")').waitFor();
   },
 
-  async 'a course opens lessons of other apps, and leads back'(visits) {
-    const course = await visits.visit({ path: `#/course?${COURSE}` });
-    const { page } = course;
-    await shown(page, 'course');
-    assert.equal(await page.locator('[data-role=framed]').count(), 0, 'only a frame is warned of');
-    await page.locator('[data-lesson=retry]').getByRole('link', { name: /Open the lesson/ }).click();
-    await page.waitForSelector('[data-role=run]');
-    await (await course.unfold('picker')).getByRole('link', { name: 'The course' }).click();
-    await shown(page, 'course');
-  },
-
-  async 'a guide is printed black on white, without the bar, with its addresses'(visits) {
+  async "a guide is printed black on white with its addresses, and a student's sheet has none of its answers"(visits) {
     const { page } = await visits.visit({ path: '#/guide/raft', theme: 'dark' });
     await shown(page, 'guide');
     await page.locator('[data-run^="task."]').first().waitFor();
@@ -373,51 +480,20 @@ export default {
     assert.equal(await printed, true);
     await page.locator('[data-run^="task."] p:last-child a').first().click();
     await page.locator('.banner').waitFor();
+    await page.goBack();
+    await checkSheet(page);
   },
 
-  async 'what is broken on purpose can be filtered, linked and played'(visits) {
-    const lesson = await visits.visit(AT_START);
-    await lesson.show('variants');
-    await lesson.page.locator('#panel-variants').getByRole('link', { name: 'Broken on purpose' }).click();
-    const { page } = lesson;
-    await shown(page, 'broken');
-    assert.equal(await page.locator('details[data-lesson]').count(), 1);
-    await page.getByRole('link', { name: 'All lessons' }).click();
-    await page.waitForFunction(() => document.querySelectorAll('details[data-lesson]').length > 1);
-    for (const { id, params } of netsplit('lessons').json.lessons) {
-      const { choices, default: correct } = params.find(({ key }) => key === 'variant');
-      const listed = await page.locator(`[data-lesson=${id}] [data-variant]`).evaluateAll((all) => all.map((it) => it.dataset.variant));
-      assert.deepEqual(listed, choices.filter((name) => name !== correct), id);
+  'each opens by its address and can be read by everybody, and the bar, the tab Reading and help lead to them': tagged(['slow'], async (visits) => {
+    const lesson = await visits.visit({ ...AT_START, path: PAGES[0] });
+    for (const path of PAGES) {
+      if (path !== PAGES[0]) await lesson.revisit(path);
+      await shown(lesson.page, path.match(/\w+/)[0]);
+      assert.deepEqual(await findings(lesson.page), [], path);
     }
-    await page.locator('[data-lesson=raft] > summary').click();
-    await page.locator('[data-lesson=raft] [data-variant=vote-not-persisted] h3 a').click();
-    await page.waitForFunction(() => document.activeElement?.dataset.variant === 'vote-not-persisted');
-    assert.match(page.url(), /#\/broken\/raft\/vote-not-persisted$/);
-    const run = page.locator('[data-variant=vote-not-persisted]').getByRole('link', { name: /Show me a run/ });
-    await run.click();
-    await page.locator('.banner').waitFor();
-    await lesson.lookInside(true);
-    await page.locator('#tab-checks').click();
-    await lesson.play();
-    await page.locator('.check-row--bad').first().waitFor();
-  },
-
-  async 'the bar, the tab Reading and help lead to them, on a phone too'(visits) {
-    const hrefs = (links) => links.evaluateAll((all) => all.map((it) => it.getAttribute('href')));
-    for (const screen of [{}, PHONE]) {
-      for await (const { page } of visits.each(['', '#/tasks', '#/broken/raft', '#/nowhere'], { ...INSPECTING, ...screen, stays: true })) {
-        const links = page.locator('.bar__pages a');
-        assert.deepEqual(await hrefs(links), BESIDE);
-        if (screen.touch) {
-          assert.equal(await links.first().isVisible(), false);
-          await page.locator('.bar__more').tap();
-        }
-        await page.locator('.bar__pages a[href="#/teach"]').click();
-        await shown(page, 'teach');
-        assert.equal(await links.first().isVisible(), !screen.touch, 'the menu closes');
-      }
-    }
-    const lesson = await visits.visit(AT_START);
+    await checkBar(lesson);
+    await lesson.follow('#/lesson/raft');
+    await lesson.page.waitForSelector('[data-role=run]');
     assert.equal(await lesson.page.locator('.bar__pages').count(), 0);
     await lesson.show('more');
     await lesson.page.locator('.reader__end nav').waitFor();
@@ -425,42 +501,22 @@ export default {
     await lesson.press('Help');
     await lesson.page.locator('dialog[open]').getByRole('link', { name: 'Teach', exact: true }).click();
     await shown(lesson.page, 'teach');
-  },
-
-  'they can be read by everybody, in both languages and themes': tagged(['slow'], async (visits) => {
-    for (const [lang, theme] of [['en', 'light'], ['zh', 'dark']]) {
-      for await (const { page, path } of visits.each(PAGES, { lang, theme, stays: lang === 'zh' })) {
-        await shown(page, path.match(/\w+/)[0]);
-        assert.deepEqual(await findings(page), [], `${path}, ${lang}`);
-      }
-    }
   }),
 
-  async 'they fit a phone, and can be touched'(visits) {
-    for (const lang of ['en', 'zh']) {
-      for await (const { page, path } of visits.each(PAGES, { ...PHONE, lang, stays: true })) {
+  'on a phone they fit and can be touched in both languages, can be read in the dark, and are reached from the bar': tagged(['slow'], async (visits) => {
+    const lesson = await visits.visit({ ...PHONE, path: '', lang: 'zh', theme: 'dark' });
+    const { page } = lesson;
+    await checkBar(lesson, PHONE);
+    for (const lang of ['zh-CN', 'en']) {
+      if (lang === 'en') await switchLanguage(lesson, lang);
+      for (const path of PAGES) {
+        await lesson.follow(path);
         await shown(page, path.match(/\w+/)[0]);
-        assert.ok((await overflow(page)) <= 0, `${lang}: ${path} is wider than the screen`);
-        const small = await page.locator('.beside .btn, .beside .check, .beside nav a').evaluateAll((all) =>
-          all
-            .map((it) => ({ name: it.textContent, area: it.getBoundingClientRect() }))
-            .filter(({ area }) => area.width > 0 && (area.height < 43.5 || area.width < 43.5))
-            .map(({ name }) => name),
-        );
-        assert.deepEqual(small, [], `${lang}: ${path}`);
+        await checkFit(page, `${lang}: ${path}`);
+        if (lang !== 'en') assert.deepEqual(await findings(page), [], path);
       }
     }
-  },
-
-  async 'a course can be made with the keyboard alone'(visits) {
-    const { page } = await visits.visit({ path: '#/teach?l=&v=1' });
-    await shown(page, 'teach');
-    await page.locator('[data-choice=raft]').focus();
-    await page.keyboard.press('Space');
-    await page.locator('[data-role=course-link]').waitFor();
-    assert.equal(await page.evaluate(() => document.activeElement.dataset.choice), 'raft', 'the focus stays');
-    for (let press = 0; press < 3; press++) await page.keyboard.press('Tab');
-    const inside = await page.evaluate(() => document.activeElement.closest('[data-lesson]').dataset.lesson);
-    assert.equal(inside, 'raft');
-  },
+    await lesson.follow('#/tasks');
+    await followTask(page);
+  }),
 };

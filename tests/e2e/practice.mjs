@@ -23,8 +23,24 @@ async function press(lesson, key) {
   await lesson.rendered();
 }
 
+/** A mistake leads to the variant that makes it, Back to its feedback, and that to the rule. */
+async function followMistake(lesson, question) {
+  await lesson.follow(question.page);
+  const { page } = lesson;
+  await page.click('[data-option=grant]');
+  const link = page.getByRole('link', { name: 'See what this mistake can break' });
+  assert.match(await link.getAttribute('href'), /variant\.no-up-to-date-check/);
+  await link.click();
+  await page.locator('.bar__warning').waitFor();
+  await lesson.thing('node-0').waitFor();
+  await page.goBack();
+  assert.equal(await shown(lesson, 1), question.id);
+  await page.getByRole('link', { name: 'The rule in Reading' }).click();
+  await page.locator('#read-rules').waitFor();
+}
+
 export default {
-  async 'a round by keyboard survives a reload, names its mistake, and marks the tile'(visits) {
+  async 'a round by keyboard survives a reload and marks the tile, and a mistake is named and leads to its variant and its rule'(visits) {
     const all = questions('raft');
     const lesson = await visits.visit({ ...LAPTOP, calm: true, path: '#/lesson/raft?practice=vote.2' });
     const { page } = lesson;
@@ -45,6 +61,7 @@ export default {
     assert.deepEqual(await page.locator('.practice-summary h4').allTextContents(), ['A second candidate in one term']);
     await lesson.toMap();
     await page.locator('.map [data-lesson=raft] [data-role=best-round]', { hasText: '5 of 6' }).waitFor();
+    await followMistake(lesson, questions('raft', '--kind', 'vote').find((it) => it.case === 'longer-but-older'));
   },
 
   async 'a phone has room for four tabs and for twins, which can be played, and has the language in its menu'(visits) {
@@ -68,8 +85,15 @@ export default {
     await page.locator('.compare .stage').nth(1).waitFor();
   },
 
-  async 'a damaged address is named, and a clicker reveals an answer only in presenter mode'(visits) {
-    const lesson = await visits.visit({ ...LAPTOP, path: '#/lesson/retry?practice=zebra' });
+  async "a story's last card leads to practice, a damaged address is named, and a clicker reveals an answer only in presenter mode"(visits) {
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry?story=lost&card=lost-reply' });
+    await lesson.page.locator('[data-story=lost-reply]').waitFor();
+    await lesson.unasked();
+    await lesson.toCard(null);
+    await lesson.page.click('[data-role=to-practice]');
+    assert.match(await shown(lesson, 1), /^retry\//);
+
+    await lesson.revisit('#/lesson/retry?practice=zebra');
     const { page } = lesson;
     await page.getByRole('alert').filter({ hasText: '“zebra”' }).waitFor();
     await lesson.follow('#/lesson/retry?practice=charged.999');
@@ -88,33 +112,8 @@ export default {
     assert.equal(await shown(lesson, 1), first);
   },
 
-  async 'a mistake leads to the variant that makes it, Back to its feedback, and that to the rule'(visits) {
-    const question = questions('raft', '--kind', 'vote').find((it) => it.case === 'longer-but-older');
-    const lesson = await visits.visit({ ...LAPTOP, calm: true, path: question.page });
-    const { page } = lesson;
-    await page.click('[data-option=grant]');
-    const link = page.getByRole('link', { name: 'See what this mistake can break' });
-    assert.match(await link.getAttribute('href'), /variant\.no-up-to-date-check/);
-    await link.click();
-    await page.locator('.bar__warning').waitFor();
-    await lesson.thing('node-0').waitFor();
-    await page.goBack();
-    assert.equal(await shown(lesson, 1), question.id);
-    await page.getByRole('link', { name: 'The rule in Reading' }).click();
-    await page.locator('#read-rules').waitFor();
-  },
-
-  async "a story's last card leads to practice"(visits) {
-    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/retry?story=lost&card=lost-reply', clock: true });
-    await lesson.page.locator('[data-story=lost-reply]').waitFor();
-    await lesson.unasked();
-    await lesson.toCard(null);
-    await lesson.page.click('[data-role=to-practice]');
-    assert.match(await shown(lesson, 1), /^retry\//);
-  },
-
   async 'a node does not see that another was crashed from the tray'(visits) {
-    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, clock: true });
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP });
     const { page } = lesson;
     const leader = await lesson.toLeader();
     await lesson.menu(leader.id, 'See as this node');

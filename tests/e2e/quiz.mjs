@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
-import { LAPTOP, NO_WORKER } from './browser.mjs';
-import { saved, written } from './classroom.mjs';
+import { LAPTOP } from './browser.mjs';
+import { afresh, saved, written } from './classroom.mjs';
 import { netsplit } from './cli.mjs';
 
 const hashOf = (address) => address.slice(address.indexOf('#'));
@@ -31,7 +31,7 @@ export function answerer(lesson) {
 
 export default {
   async 'a quiz is set, answered only once in two tabs, passed, imported, and graded without its copy'(visits) {
-    const { page } = await visits.visit({ ...LAPTOP, ...NO_WORKER, calm: true, path: '#/teach/quizzes' });
+    const { page } = await visits.visit({ ...LAPTOP, calm: true, path: '#/teach/quizzes' });
     const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
     for (const lesson of ['raft', 'paxos']) await page.check(`[data-quiz=${lesson}]`);
     await page.click('[data-role=make-quiz]');
@@ -70,16 +70,16 @@ export default {
     await page.setInputFiles('[data-role=import]', exported);
     await page.getByText(/\b1 of 1\b/).waitFor();
 
-    const office = await visits.visit({ ...LAPTOP, ...NO_WORKER, path: `#/teach/grade?${query}` });
+    await afresh(page, `#/teach/grade?${query}`);
     const lines = await written('lines.txt', `${line}\n${line.replace('Ada (s1)', 'Bo (s2)')}\n`);
-    await office.page.locator('[data-role=grading] input[type=file]').first().setInputFiles(lines);
-    const review = await office.page.getAttribute('.marks__point a', 'href');
-    assert.deepEqual(await office.page.locator('.marks__total').allTextContents(), ['1', '0']);
+    await page.locator('[data-role=grading] input[type=file]').first().setInputFiles(lines);
+    const review = await page.getAttribute('.marks__point a', 'href');
+    assert.deepEqual(await page.locator('.marks__total').allTextContents(), ['1', '0']);
     assert.deepEqual(netsplit('grade', lines, '--course', course, '--marks').json.students.map((it) => it.total), [1, 0]);
-    const fetched = await office.page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name).join(' '));
+    const fetched = await page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name).join(' '));
     assert.doesNotMatch(fetched, /raft-practice/, 'the thread has graded, and not the page');
-    await office.page.evaluate((hash) => (location.hash = hash), hashOf(review));
-    assert.equal(await shown(office.page, 1), first);
-    assert.equal(await office.page.textContent('.practice__feedback strong'), 'Not quite.');
+    await go(hashOf(review));
+    assert.equal(await shown(page, 1), first);
+    assert.equal(await page.textContent('.practice__feedback strong'), 'Not quite.');
   },
 };

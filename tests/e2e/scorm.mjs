@@ -14,6 +14,7 @@ import { answerer } from './quiz.mjs';
 const COURSE = 'own=0a1b&l=retry:recognised;locks:herd;raft:two-terms,no-leader&title=Week%20%3C3%3E&v=1';
 const FOLDER = 'lms/content/7/';
 const TYPES = { html: 'text/html', js: 'text/javascript', css: 'text/css', svg: 'image/svg+xml' };
+const STUDENT = { 'cmi.core.student_id': 's1', 'cmi.core.student_name': 'One' };
 const PLAYER = '<!doctype html><link rel="icon" href="data:,"><style>iframe { width: 100%; height: 95vh }</style><script src="api.js"></script>';
 
 /** Serves a package's files as Moodle does: no folder has an index, and wasm has no media type of its own. */
@@ -48,7 +49,7 @@ async function moodle(visits, options = {}) {
   const page = await teacher(visits, COURSE, options);
   assert.match(await page.locator('[data-role=package-settings]').innerText(), /“Maximum grade” at 100/);
   await lms(visits, page, unzipSync(await saved(page, 'package')));
-  const tracks = { 'cmi.core.student_id': 's1', 'cmi.core.student_name': 'One' };
+  const tracks = { ...STUDENT };
   let isCut = false;
   await page.context().route(`${visits.address}lms/**`, (route) => {
     if (isCut) return route.abort('internetdisconnected');
@@ -76,6 +77,13 @@ async function played(visits, page, tracks, { top = 0, width = 1200 } = {}) {
   return page.frames().at(-1);
 }
 
+/** Leaves the package, and makes both Moodle and the browser forget the student's work. */
+async function forget(visits, { page, tracks }) {
+  await page.goto(`${visits.address}lms/player.html`);
+  await page.evaluate(() => (localStorage.clear(), sessionStorage.clear()));
+  for (const name of Object.keys(tracks)) if (!(name in STUDENT)) delete tracks[name];
+}
+
 /** Keeps a task as the course's page does when it is solved. */
 const keep = (frame, lesson, task) => frame.evaluate(([lesson, task]) => parent.netsplitStorage.setItem(`netsplit.solved.${lesson}`, task), [lesson, task]);
 /** Waits until the package's status bar shows this text. */
@@ -95,16 +103,109 @@ function checkManifest(files) {
   assert.deepEqual(listed.filter((name) => /paxos|offline|class|home/.test(name)), []);
 }
 
-export default {
-  async 'a playground opens by its address in a package, and earns no score'(visits) {
-    const page = await teacher(visits, COURSE, { clock: true });
-    await lms(visits, page, unzipSync(await saved(page, 'package')));
-    const frame = await launched(visits, page, 's1');
-    await frame.evaluate(() => (location.hash = '#/lesson/retry?play=1'));
-    assert.deepEqual(await follow(new Lesson(frame, page.context())), ['charged once', 'charged twice']);
-    assert.equal(Number((await recorded(page)).core.score.raw), 0);
-  },
+/** A playground opens by its address, and earns no score. */
+async function checkPlayground(visits, page) {
+  const frame = await launched(visits, page, 's1');
+  await frame.evaluate(() => (location.hash = '#/lesson/retry?play=1'));
+  assert.deepEqual(await follow(new Lesson(frame, page.context())), ['charged once', 'charged twice']);
+  assert.equal(Number((await recorded(page)).core.score.raw), 0);
+}
 
+/** Fast-forwards through the launcher's pauses, until it has checked its server `count` times more. */
+async function skipRetries(page, launcher, count) {
+  let checks = 0;
+  page.on('response', (response) => response.url().endsWith('/course.json') && checks++);
+  for (let skips = 0; checks < count; skips++) {
+    assert.ok(skips < 120, 'the package tries again');
+    await launcher.evaluate(() => globalThis.fastForward(() => false, 1000, 1000));
+  }
+}
+
+/** A task that is solved without a network is called unrecorded, and is sent when the network is back. */
+async function checkNoNetwork(visits, { page, tracks, cut }) {
+  const lesson = await raft(page, await played(visits, page, tracks));
+  await solve(lesson);
+  await cut(true);
+  await keep(lesson.page, 'locks', 'herd=2.b');
+  await bar(page, /2 of 4 · No connection/);
+  assert.equal(tracks['cmi.core.score.raw'], '25');
+  await cut(false);
+  await bar(page, /2 of 4$/);
+  assert.deepEqual([tracks['cmi.core.score.raw'], runsIn(tracks).length], ['50', 2]);
+
+  await cut(true);
+  await keep(lesson.page, 'retry', 'recognised=2.c');
+  await bar(page, /3 of 4 · No connection/);
+  await page.evaluate(() => document.querySelector('iframe').remove());
+  assert.match(await page.evaluate(() => window.posted['cmi.core.session_time']), /^00:\d\d:\d\d$/);
+  await cut(false);
+  await played(visits, page, tracks);
+  assert.deepEqual([tracks['cmi.core.score.raw'], runsIn(tracks).length], ['75', 3]);
+
+  // The last write to arrive may be the one whose pieces are shifted.
+  const cells = responsesIn(tracks).map((cell) => `" ${cell}"`);
+  const report = await written('report.csv', `Full name,Username,${cells.map((_, nth) => `Response ${nth}`)}\nOne,s1,${cells}\n`);
+  assert.equal(netsplit('grade', report, '--course', COURSE, '--marks').json.students[0].total, 1);
+}
+
+/** A warning stays while the platform answers badly, and while a hidden tab cannot tell. */
+async function checkBadAnswers(visits, { page, tracks }) {
+  const frame = await played(visits, page, tracks);
+  const hide = (value) => frame.parentFrame().evaluate((value) => {
+    Object.defineProperty(document, 'hidden', { value, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
+  }, value);
+  const asked = /\/(tracks|course\.json)$/;
+  await page.route(asked, (route) => route.fulfill({ body: '<h1>Log in</h1>' }));
+  await keep(frame, 'raft', 'two-terms=2.a');
+  await bar(page, /1 of 4 · The learning platform did not record/);
+  await hide(true);
+  await page.unroute(asked);
+  await skipRetries(page, frame.parentFrame(), 2);
+  await bar(page, /did not record/);
+  await hide(false);
+  await bar(page, /1 of 4$/);
+  assert.equal(tracks['cmi.core.score.raw'], '25');
+}
+
+/** Two tabs keep each other's tasks, and a preview says that it may not count. */
+async function checkTwoTabs(visits, { page, tracks }) {
+  const other = await page.context().newPage();
+  visits.watch(other, []);
+  const [first, second] = [await played(visits, page, tracks), await played(visits, other, tracks)];
+  assert.equal(tracks['cmi.core.score.raw'], undefined);
+  await keep(first, 'raft', 'two-terms=2.a');
+  await second.locator('.task--solved').waitFor();
+  await keep(second, 'raft', 'no-leader=2.b');
+  await bar(page, /2 of 4$/);
+  assert.deepEqual([tracks['cmi.core.score.raw'], runsIn(tracks)], ['50', ['raft/no-leader=2.b', 'raft/two-terms=2.a']]);
+
+  await played(visits, other, { ...tracks, 'cmi.core.lesson_mode': 'browse', 'cmi.core.credit': 'no-credit' });
+  await bar(other, /2 of 4 · This is a preview/);
+  await other.close();
+}
+
+/** A student who finishes and leaves at once is complete in any order of requests, and a reloaded frame says what to do. */
+async function checkLeavingAtOnce(visits, { page, tracks }) {
+  const frame = await played(visits, page, tracks);
+  for (const [lesson, tasks] of [['raft', 'two-terms=2.a no-leader=2.b'], ['locks', 'herd=2.c']]) await keep(frame, lesson, tasks);
+  await keep(frame, 'retry', 'recognised=2.d');
+  assert.deepEqual([tracks['cmi.core.score.raw'], tracks['cmi.core.lesson_status']], ['100', 'completed']);
+  await page.evaluate(() => {
+    const { LMSSetValue } = window.API;
+    window.API.LMSInitialize = () => null.scoid;
+    document.querySelector('iframe').contentWindow.addEventListener('beforeunload', () => {
+      window.values = [];
+      window.API.LMSSetValue = (name, value) => (window.values.push([name, value]), LMSSetValue(name, value));
+    });
+    document.querySelector('iframe').contentWindow.location.reload();
+  });
+  await bar(page, /Open the activity again/);
+  const results = (await page.evaluate(() => window.values)).filter(([name]) => /raw|status/.test(name));
+  assert.deepEqual(results.filter(([, value]) => !['100', 'completed'].includes(value)), []);
+}
+
+export default {
   async 'a level of Design a system is won in a package, and earns its score'(visits) {
     const page = await teacher(visits, 'l=design:level-1;raft:two-terms&v=1');
     await lms(visits, page, unzipSync(await saved(page, 'package')));
@@ -134,7 +235,7 @@ export default {
     assert.deepEqual(netsplit('grade', report, '--course', course, '--marks').json.students.map((it) => it.total), [1, 0]);
   },
 
-  async 'a package reports the score, resumes, keeps two students of one browser apart, and is graded'(visits) {
+  async 'a package scores a task but no playground, resumes, keeps two students of one browser apart, and is graded'(visits) {
     const page = await teacher(visits, COURSE);
     const zip = await saved(page, 'package');
     if (process.env.NETSPLIT_FIGURES) console.log('a package of three lessons', zip.length);
@@ -142,6 +243,7 @@ export default {
     const files = unzipSync(zip);
     checkManifest(files);
     await lms(visits, page, files);
+    await checkPlayground(visits, page);
 
     let frame = await launched(visits, page, 's1');
     assert.match(await frame.locator('[data-role=id-given]').innerText(), /s1$/);
@@ -175,88 +277,21 @@ export default {
     assert.deepEqual(students.map(({ name, total }) => [name, total]), [['One', 1], ['Two', 0]]);
   },
 
-  async 'a task solved without a network is called unrecorded, and is sent when the network is back'(visits) {
-    const { page, tracks, cut } = await moodle(visits, { expect: [/ERR_INTERNET_DISCONNECTED/] });
-    const lesson = await raft(page, await played(visits, page, tracks));
-    await solve(lesson);
-    await cut(true);
-    await keep(lesson.page, 'locks', 'herd=2.b');
-    await bar(page, /2 of 4 · No connection/);
-    assert.equal(tracks['cmi.core.score.raw'], '25');
-    await cut(false);
-    await bar(page, /2 of 4$/);
-    assert.deepEqual([tracks['cmi.core.score.raw'], runsIn(tracks).length], ['50', 2]);
-
-    await cut(true);
-    await keep(lesson.page, 'retry', 'recognised=2.c');
-    await bar(page, /3 of 4 · No connection/);
-    await page.evaluate(() => document.querySelector('iframe').remove());
-    assert.match(await page.evaluate(() => window.posted['cmi.core.session_time']), /^00:\d\d:\d\d$/);
-    await cut(false);
-    await played(visits, page, tracks);
-    assert.deepEqual([tracks['cmi.core.score.raw'], runsIn(tracks).length], ['75', 3]);
-
-    // The last write to arrive may be the one whose pieces are shifted.
-    const cells = responsesIn(tracks).map((cell) => `" ${cell}"`);
-    const report = await written('report.csv', `Full name,Username,${cells.map((_, nth) => `Response ${nth}`)}\nOne,s1,${cells}\n`);
-    assert.equal(netsplit('grade', report, '--course', COURSE, '--marks').json.students[0].total, 1);
+  async 'a task is called unrecorded while the platform answers badly or the network is away, and is sent afterwards'(visits) {
+    const expect = [];
+    const platform = await moodle(visits, { expect });
+    await checkBadAnswers(visits, platform);
+    await forget(visits, platform);
+    expect.push(/ERR_INTERNET_DISCONNECTED/);
+    await checkNoNetwork(visits, platform);
   },
 
-  async 'a warning stays while the platform answers badly, and while a hidden tab cannot tell'(visits) {
-    const { page, tracks } = await moodle(visits);
-    const frame = await played(visits, page, tracks);
-    const hide = (value) => frame.parentFrame().evaluate((value) => {
-      Object.defineProperty(document, 'hidden', { value, configurable: true });
-      document.dispatchEvent(new Event('visibilitychange', { bubbles: true }));
-    }, value);
-    const asked = /\/(tracks|course\.json)$/;
-    await page.route(asked, (route) => route.fulfill({ body: '<h1>Log in</h1>' }));
-    await keep(frame, 'raft', 'two-terms=2.a');
-    await bar(page, /1 of 4 · The learning platform did not record/);
-    await hide(true);
-    await page.unroute(asked);
-    for (let round = 0; round < 2; round++) await page.waitForResponse(/course\.json$/, { timeout: 60_000 });
-    await bar(page, /did not record/);
-    await hide(false);
-    await bar(page, /1 of 4$/);
-    assert.equal(tracks['cmi.core.score.raw'], '25');
-  },
-
-  async 'a student who finishes and leaves at once is complete in any order of requests, and a reloaded frame says what to do'(visits) {
+  async 'neither a second tab nor leaving at once loses a task, and a preview and a reloaded frame say what they are'(visits) {
     // The reload ends the frame's check of its server, if one is under way.
-    const { page, tracks } = await moodle(visits, { expect: [/course\.json \(net::ERR_ABORTED\)$/] });
-    const frame = await played(visits, page, tracks);
-    for (const [lesson, tasks] of [['raft', 'two-terms=2.a no-leader=2.b'], ['locks', 'herd=2.c']]) await keep(frame, lesson, tasks);
-    await keep(frame, 'retry', 'recognised=2.d');
-    assert.deepEqual([tracks['cmi.core.score.raw'], tracks['cmi.core.lesson_status']], ['100', 'completed']);
-    await page.evaluate(() => {
-      const { LMSSetValue } = window.API;
-      window.API.LMSInitialize = () => null.scoid;
-      document.querySelector('iframe').contentWindow.addEventListener('beforeunload', () => {
-        window.values = [];
-        window.API.LMSSetValue = (name, value) => (window.values.push([name, value]), LMSSetValue(name, value));
-      });
-      document.querySelector('iframe').contentWindow.location.reload();
-    });
-    await bar(page, /Open the activity again/);
-    const results = (await page.evaluate(() => window.values)).filter(([name]) => /raw|status/.test(name));
-    assert.deepEqual(results.filter(([, value]) => !['100', 'completed'].includes(value)), []);
-  },
-
-  async "two tabs keep each other's tasks, and a preview says that it may not count"(visits) {
-    const { page, tracks } = await moodle(visits);
-    const other = await page.context().newPage();
-    visits.watch(other, []);
-    const [first, second] = [await played(visits, page, tracks), await played(visits, other, tracks)];
-    assert.equal(tracks['cmi.core.score.raw'], undefined);
-    await keep(first, 'raft', 'two-terms=2.a');
-    await second.locator('.task--solved').waitFor();
-    await keep(second, 'raft', 'no-leader=2.b');
-    await bar(page, /2 of 4$/);
-    assert.deepEqual([tracks['cmi.core.score.raw'], runsIn(tracks)], ['50', ['raft/no-leader=2.b', 'raft/two-terms=2.a']]);
-
-    await played(visits, other, { ...tracks, 'cmi.core.lesson_mode': 'browse', 'cmi.core.credit': 'no-credit' });
-    await bar(other, /2 of 4 · This is a preview/);
+    const platform = await moodle(visits, { expect: [/course\.json \(net::ERR_ABORTED\)$/] });
+    await checkTwoTabs(visits, platform);
+    await forget(visits, platform);
+    await checkLeavingAtOnce(visits, platform);
   },
 
   async "Continue is in view in Moodle's default frame and popup"(visits) {

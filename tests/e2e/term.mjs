@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { strToU8, zipSync } from 'fflate';
 import { findings } from './access.mjs';
-import { AT_START, NO_WORKER } from './browser.mjs';
-import { fromRowMenu, grader, saved, solve, teacher, toView, written } from './classroom.mjs';
+import { AT_START } from './browser.mjs';
+import { afresh, fromRowMenu, grader, saved, solve, teacher, toView, written } from './classroom.mjs';
 import { printed } from './cli.mjs';
 
 /** Moodle's grading worksheet. Each `#` stands for a grade that is to be filled in. */
@@ -21,13 +21,11 @@ const SOLVES_TWO_TERMS = '2.pxioiGMpSkwr4eBiYGBaA4QSDNyMvg_uaDEwMjBcZWzorAITAA';
 
 const hashOf = (address) => address.slice(address.indexOf('#'));
 
-/** A student who has opened the course and given an ID. */
-async function student(visits, course, id) {
-  const lesson = await visits.visit({ ...AT_START, path: hashOf(course) });
+/** Gives an ID on the page of a course. */
+async function enrol(lesson, id) {
   await lesson.page.getByLabel('Your student ID').fill(id);
   await lesson.page.getByRole('button', { name: 'Begin' }).click();
   await lesson.page.locator('[data-id=two-terms]').waitFor();
-  return lesson;
 }
 
 async function madeCourse(page) {
@@ -76,7 +74,8 @@ export default {
     const course = await madeCourse(office);
     assert.match(course, /#\/course\?own=\w{12}&hide=1&l=raft:two-terms,no-leader&v=1$/);
 
-    const honest = await student(visits, course, ' S1 ');
+    const honest = await visits.visit({ ...AT_START, path: hashOf(course) });
+    await enrol(honest, ' S1 ');
     await honest.page.getByRole('link', { name: /Open the lesson/ }).click();
     await solve(honest);
     await honest.tab('Reading').click();
@@ -96,7 +95,9 @@ export default {
     assert.match(checked.stdout, /\n张三 \(S1\),s1,1,/);
     assert.deepEqual([checked, unchecked].map(({ stderr }) => stderr.includes('seeds were not checked')), [false, true]);
 
-    const copier = await student(visits, course, 's2');
+    const copier = honest;
+    await copier.revisit(hashOf(course));
+    await enrol(copier, 's2');
     await copier.page.getByRole('link', { name: 'My homework' }).click();
     await copier.page.locator('[data-role=import]').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer: file });
     await copier.page.getByText('with one of your seeds: 1').waitFor();
@@ -111,7 +112,9 @@ export default {
     const expected = WORKSHEET.replace('#', '5.00').replace('#', '0.00');
     assert.equal(printed('grade', download, '--course', course, '--into', worksheet).stdout, expected);
 
-    const { page } = await visits.visit({ ...NO_WORKER, path: '#/teach/courses' });
+    // The teacher grades on another computer.
+    const { page } = copier;
+    await afresh(page, '#/teach/courses');
     await toView(office, 'courses');
     await page.locator('[data-role=restore]').setInputFiles(await written('courses.json', await saved(office, 'save-courses')));
     await page.getByText('Added: 1').waitFor();
@@ -193,9 +196,19 @@ export default {
     assert.equal(door, '#/lesson/workshop?task=exactly-once&course=py=exactly-once&l=&v=1');
   },
 
-  async 'a lesson of a course with own seeds asks for the ID first, and another seed does not count'(visits) {
+  async 'a stored solution that is continued solves nothing, and a course with own seeds asks for the ID and refuses another seed'(visits) {
+    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/raft?show=task.two-terms' });
+    await lesson.page.locator('.timeline__track[role=slider]').first().press('End');
+    const { step } = await lesson.until({ step_min: 50 });
+    await lesson.menu((await lesson.leader()).id, 'Crash');
+    await lesson.skip(1000);
+    await lesson.until({ step_min: step + 1 });
+    await lesson.tab('Tasks').click();
+    await lesson.page.locator('[data-id=two-terms]:not(.task--solved)').waitFor();
+    assert.doesNotMatch(await lesson.page.evaluate(() => localStorage.getItem('netsplit.solved.raft') ?? ''), /two-terms/);
+
     const course = 'own=0a1b&l=raft&v=1';
-    const lesson = await visits.visit({ ...AT_START, path: `#/lesson/raft?course=${course}` });
+    await lesson.revisit(`#/lesson/raft?course=${course}`);
     const { page } = lesson;
     await page.getByLabel('Your student ID').fill('s1');
     await page.keyboard.press('Enter');
@@ -206,46 +219,25 @@ export default {
     await page.locator('[data-role=foreign-seed]').waitFor({ state: 'detached' });
   },
 
-  async 'a stored solution that is continued solves nothing'(visits) {
-    const lesson = await visits.visit({ ...AT_START, path: '#/lesson/raft?show=task.two-terms' });
-    await lesson.page.locator('.timeline__track[role=slider]').first().press('End');
-    const { step } = await lesson.until({ step_min: 50 });
-    await lesson.menu((await lesson.leader()).id, 'Crash');
-    await lesson.until({ step_min: step + 1 });
-    await lesson.tab('Tasks').click();
-    await lesson.page.locator('[data-id=two-terms]:not(.task--solved)').waitFor();
-    assert.doesNotMatch(await lesson.page.evaluate(() => localStorage.getItem('netsplit.solved.raft') ?? ''), /two-terms/);
-  },
-
   async 'a story is offered by itself, on the map and in a course'(visits) {
-    const { page } = await visits.visit({ ...NO_WORKER, path: '#/?lessons' });
+    const lesson = await visits.visit({ path: '#/?lessons' });
+    const { page } = lesson;
     const tile = page.locator('.map [data-lesson=locks]');
     await tile.locator('summary').click();
     await tile.getByRole('link', { name: /Redlock\s*\d+ min/ }).click();
     await page.locator('.bar__subtitle', { hasText: 'Redlock' }).waitFor();
     assert.match(page.url(), /#\/lesson\/locks\?story=redlock$/);
 
-    const teach = await teacher(visits, 'l=locks&v=1');
-    const ticked = () => teach.$$eval('[data-role=tasks] input:checked', (all) => all.map((box) => box.dataset.choice));
-    await teach.locator('[data-role=tasks] input').first().uncheck();
+    await lesson.follow('#/teach?l=locks&v=1');
+    const ticked = () => page.$$eval('[data-role=tasks] input:checked', (all) => all.map((box) => box.dataset.choice));
+    await page.locator('[data-role=tasks] input').first().uncheck();
     const chosen = await ticked();
     for (const story of ['leases', 'leases', 'leases', 'redlock']) {
-      await teach.locator(`[data-story=${story}]`).click();
+      await page.locator(`[data-story=${story}]`).click();
       assert.deepEqual(await ticked(), chosen, 'a story leaves the chosen tasks alone');
     }
-    await teach.getByRole('link', { name: 'Open the course' }).click();
-    await teach.getByRole('link', { name: /Open the lesson/ }).click();
-    await teach.locator('.bar__subtitle', { hasText: 'ZooKeeper' }).waitFor();
-  },
-
-  async "a student's sheet has the questions of the guide, and none of its answers"(visits) {
-    const { page } = await visits.visit({ ...NO_WORKER, path: '#/guide/raft' });
-    const answer = page.locator('details .prose').first();
-    const words = (await answer.textContent()).trim();
-    await page.getByRole('link', { name: "Student's sheet" }).click();
-    await page.locator('.beside__lines').first().waitFor();
-    assert.ok((await page.locator('article').count()) > 10);
-    assert.ok(!(await page.locator('main').textContent()).includes(words));
-    assert.equal(await page.locator('main details, main hr, main a[href*="show="]').count(), 0);
+    await page.getByRole('link', { name: 'Open the course' }).click();
+    await page.getByRole('link', { name: /Open the lesson/ }).click();
+    await page.locator('.bar__subtitle', { hasText: 'ZooKeeper' }).waitFor();
   },
 };

@@ -7,7 +7,8 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findings } from './access.mjs';
-import { LAPTOP, NO_WORKER, PHONE } from './browser.mjs';
+import { LAPTOP, PHONE } from './browser.mjs';
+import { afresh } from './classroom.mjs';
 import { tagged } from './tags.mjs';
 
 const TESTS = join(import.meta.dirname, '../../crates/workshop/tests');
@@ -21,7 +22,7 @@ const role = (page, name) => page.locator(`[data-role=${name}]`);
 const draft = (page, id) => page.evaluate((key) => localStorage.getItem(key), `netsplit.workshop.draft.${id}`);
 
 async function open(visits, query, options = {}) {
-  const lesson = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: `#/lesson/workshop?${query}`, ...options });
+  const lesson = await visits.visit({ ...LAPTOP, path: `#/lesson/workshop?${query}`, ...options });
   await ready(lesson.page);
   return lesson;
 }
@@ -40,6 +41,13 @@ async function type(page, source) {
 
 async function verdict(page, words, timeout) {
   await role(page, 'verdict').getByText(words).waitFor({ timeout });
+}
+
+/** Fast-forwards the run that the program has begun, until its verdict has these words. */
+async function playToVerdict(page, words) {
+  const hasCome = (words) => globalThis.fastForward(() => document.querySelector('[data-role=verdict]')?.textContent.includes(words), 60_000);
+  assert.ok(await page.evaluate(hasCome, words), words);
+  await verdict(page, words);
 }
 
 async function fromMenu(page, name) {
@@ -98,18 +106,80 @@ def on_request(req):
     pass
 `;
 
-export default {
-  async 'the script for a workshop that is still being built waits until the build has ended'(visits) {
-    const { page } = await visits.visit({ path: '#/teach' });
-    const states = ['pending', 'pending', 'done'];
-    await page.route('**/workshop-state.txt', (route) => route.fulfill({ body: states.shift() }));
-    const script = await readFile(join(import.meta.dirname, '../../xtask/pending-workshop.js'), 'utf8');
-    await page.evaluate(`${script} pendingWorkshop`);
-    assert.deepEqual([states, await page.evaluate(() => 'pendingWorkshop' in globalThis)], [[], false]);
-  },
+/** The script for a workshop that is still being built waits until the build has ended. */
+async function checkPendingScript(page) {
+  const states = ['pending', 'pending', 'done'];
+  await page.route('**/workshop-state.txt', (route) => route.fulfill({ body: states.shift() }));
+  const script = await readFile(join(import.meta.dirname, '../../xtask/pending-workshop.js'), 'utf8');
+  await page.evaluate(`${script} pendingWorkshop`);
+  assert.deepEqual([states, await page.evaluate(() => 'pendingWorkshop' in globalThis)], [[], false]);
+}
 
-  async 'a message, a change and a print lead to their lines, also after an edit'(visits) {
-    const { page } = await open(visits, 'task=unique-ids', { calm: true });
+/** A crash by hand makes the starter of `unique-ids` fail, and is tried again after an edit. */
+async function crashByHand(lesson) {
+  const { page } = lesson;
+  const next = page.getByRole('button', { name: 'Step', exact: true });
+  while ((await page.locator('.stage').getByText(/id → \d/).count()) < 2) await next.click();
+  for (const server of ['node-0', 'node-1', 'node-2']) {
+    await lesson.menu(server, 'Crash');
+    await lesson.menu(server, 'Restart');
+  }
+  await page.locator('.transport__pace').selectOption({ index: 2 });
+  await page.locator('.transport__play').click();
+  await lesson.skipTo('.stage--broken', 60_000);
+  await verdict(page, 'An id was given out twice');
+  await type(page, await readFile(join(TESTS, 'solutions/unique-ids/reference.py'), 'utf8'));
+  await role(page, 'try-again').click();
+  await verdict(page, 'survives that failure');
+}
+
+/** Errors and runaways name their line, in Chinese, and what is printed stays text. */
+async function checkErrors(page) {
+  for (const [source, words] of [
+    ['def on_start()：\n    pass\n', /第 1 行.*全角标点/],
+    ['def on_start():\n    while True:\n        pass\n', /第 [23] 行.*没有结束/],
+    ['import js\n', /第 1 行.*无法访问浏览器/],
+  ]) {
+    await type(page, source);
+    await page.keyboard.press('ControlOrMeta+Enter');
+    await verdict(page, words);
+  }
+  await type(page, 'node.role = "<i>x</i>"\nprint("<img src=x>")\ndef on_request(req):\n    reply(req, 1 / 0)\n');
+  await role(page, 'run-program').click();
+  await playToVerdict(page, '第 4 行：ZeroDivisionError');
+  await page.locator('#tab-run-console').click();
+  assert.match(await role(page, 'prints').innerText(), /^0\.000 s\s+S1\s+<img src=x>\s+第 2 行$/);
+  assert.match(await page.locator('.stage').textContent(), /出错/);
+  assert.equal(await page.locator('.workshop :is(img, i)').count(), 0);
+}
+
+/** After a check that fails, each tab is accessible and fits, and the keyboard can leave the editor. */
+async function checkAccess(page) {
+  await role(page, 'check').click();
+  await role(page, 'why').waitFor({ timeout: CHECK_MS });
+  assert.deepEqual(await findings(page), []);
+  for (const tab of ['functions', 'checks', 'hints']) {
+    await page.locator(`#tab-brief-${tab}`).click();
+    assert.deepEqual(await findings(page, '.workshop__brief'), [], tab);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), tab);
+  }
+  for (const tab of ['step', 'console', 'timeline']) {
+    await page.locator(`#tab-run-${tab}`).click();
+    assert.deepEqual(await findings(page, '.debugger'), [], tab);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= document.documentElement.clientWidth), tab);
+  }
+  await page.locator('.cm-content').focus();
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Tab');
+  assert.equal(await page.evaluate(() => document.activeElement.dataset.role), 'run-program');
+}
+
+export default {
+  async 'a crash by hand is tried again, and a message, a change and a print lead to their lines, also after an edit'(visits) {
+    const lesson = await open(visits, 'task=unique-ids', { calm: true });
+    const { page } = lesson;
+    await crashByHand(lesson);
+
     await type(page, TALKER);
     await page.reload();
     await ready(page);
@@ -183,10 +253,13 @@ export default {
   },
 
   async 'a check can be stopped, and its result does not depend on the number of cores'(visits) {
+    const { page } = await open(visits, 'task=election', { calm: true });
     const results = [];
     for (const value of [1, 3]) {
-      const watched = (page) => page.addInitScript((value) => Object.defineProperty(navigator, 'hardwareConcurrency', { value }), value);
-      const { page } = await open(visits, 'task=election', { watched, calm: true });
+      // The page starts its threads when it opens.
+      await page.addInitScript((value) => Object.defineProperty(navigator, 'hardwareConcurrency', { value, configurable: true }), value);
+      await page.reload();
+      await ready(page);
       await type(page, ELECTION);
       await role(page, 'check').click();
       await page.waitForFunction(() => document.querySelector('progress')?.value > 5, null, { timeout: CHECK_MS });
@@ -216,7 +289,7 @@ export default {
   },
 
   'a wrong election has its failure played, is mended and passes': tagged(['slow'], async (visits) => {
-    const lesson = await open(visits, 'task=election', { clock: true });
+    const lesson = await open(visits, 'task=election');
     const { page } = lesson;
     await type(page, WRONG);
     await role(page, 'check').click();
@@ -248,42 +321,23 @@ export default {
   'every assignment has the digest that it has natively': tagged(['firefox', 'digests'], async (visits) => {
     const rows = (await readFile(join(TESTS, 'digests.txt'), 'utf8')).trim().split('\n').map((line) => line.split(' '));
     assert.equal(rows.length, 10);
-    const { page } = await visits.visit({ ...NO_WORKER, ...LAPTOP, path: '#/lesson/workshop' });
+    const { page } = await visits.visit({ ...LAPTOP, path: '#/lesson/workshop' });
     for (const [id, digest, link] of rows) {
       await page.evaluate((link) => (location.hash = `#/lesson/workshop?run=${link}`), link);
       await page.locator(`[data-role=run][data-digest="${digest}"]`).waitFor().catch(() => assert.fail(`${id} has another digest`));
     }
   }),
 
-  async 'errors and runaways name their line, and what is printed stays text'(visits) {
-    const { page } = await open(visits, 'task=exactly-once', { lang: 'zh' });
-    for (const [source, words] of [
-      ['def on_start()：\n    pass\n', /第 1 行.*全角标点/],
-      ['def on_start():\n    while True:\n        pass\n', /第 [23] 行.*没有结束/],
-      ['import js\n', /第 1 行.*无法访问浏览器/],
-    ]) {
-      await type(page, source);
-      await page.keyboard.press('ControlOrMeta+Enter');
-      await verdict(page, words);
-    }
-    await type(page, 'node.role = "<i>x</i>"\nprint("<img src=x>")\ndef on_request(req):\n    reply(req, 1 / 0)\n');
-    await role(page, 'run-program').click();
-    await verdict(page, /第 4 行：ZeroDivisionError/);
-    await page.locator('#tab-run-console').click();
-    assert.match(await role(page, 'prints').innerText(), /^0\.000 s\s+S1\s+<img src=x>\s+第 2 行$/);
-    assert.match(await page.locator('.stage').textContent(), /出错/);
-    assert.equal(await page.locator('.workshop :is(img, i)').count(), 0);
-  },
-
-  async 'a draft survives a reload, a link and the starter'(visits) {
-    const author = await open(visits, 'task=counter');
-    await type(author.page, '# theirs\n');
-    await role(author.page, 'run-program').click();
-    await verdict(author.page, 'no function on_request');
-    const address = await sharedAddress(author.page);
-    const digest = await role(author.page, 'run').getAttribute('data-digest');
-
+  async 'a draft survives a reload, a link and the starter, and the oldest of many stays'(visits) {
     const { page } = await open(visits, 'task=counter');
+    await type(page, '# theirs\n');
+    await role(page, 'run-program').click();
+    await playToVerdict(page, 'no function on_request');
+    const address = await sharedAddress(page);
+    const digest = await role(page, 'run').getAttribute('data-digest');
+
+    await afresh(page, '#/lesson/workshop?task=counter');
+    await ready(page);
     const shown = () => page.locator('.cm-content').innerText();
     await type(page, '# mine\n');
     await page.reload();
@@ -301,42 +355,30 @@ export default {
     await fromMenu(page, 'starter');
     await fromMenu(page, 'earlier');
     assert.match(await shown(), /mine/);
+
+    const earlier = Array.from({ length: 12 }, (_, nth) => `# ${nth}`).join('\0');
+    await afresh(page, '#/lesson/workshop?task=counter', { 'netsplit.workshop.earlier.counter': earlier, 'netsplit.workshop.draft.counter': '# mine' });
+    await role(page, 'starter').dispatchEvent('click');
+    await role(page, 'earlier').nth(12).waitFor({ state: 'attached' });
   },
 
-  async 'a crash by hand is tried again after an edit'(visits) {
-    const lesson = await open(visits, 'task=unique-ids', { calm: true, clock: true });
-    const { page } = lesson;
-    const next = page.getByRole('button', { name: 'Step', exact: true });
-    while ((await page.locator('.stage').getByText(/id → \d/).count()) < 2) await next.click();
-    for (const server of ['node-0', 'node-1', 'node-2']) {
-      await lesson.menu(server, 'Crash');
-      await lesson.menu(server, 'Restart');
-    }
-    await page.locator('.transport__pace').selectOption({ index: 2 });
-    await page.locator('.transport__play').click();
-    await lesson.skipTo('.stage--broken', 60_000);
-    await verdict(page, 'An id was given out twice');
-    await type(page, await readFile(join(TESTS, 'solutions/unique-ids/reference.py'), 'utf8'));
-    await role(page, 'try-again').click();
-    await verdict(page, 'survives that failure');
-  },
-
-  async 'a lesson leads to it, and fetches none of it'(visits) {
+  async 'a lesson leads to it and fetches none of it, a build is waited for, and what is missing or damaged is said'(visits) {
     const asked = [];
     const watched = (page) => page.on('request', (request) => asked.push(request.url()));
-    const lesson = await visits.visit({ ...NO_WORKER, path: '#/lesson/retry', watched });
+    const expect = [];
+    const lesson = await visits.visit({ path: '#/lesson/retry', watched, expect });
+    const { page } = lesson;
     await lesson.tab('Tasks').click();
-    await role(lesson.page, 'assignment').first().waitFor();
+    await role(page, 'assignment').first().waitFor();
     assert.deepEqual(asked.filter((url) => url.includes('workshop')), []);
-    await role(lesson.page, 'assignment').first().click();
-    await ready(lesson.page);
-    assert.match(await lesson.page.title(), /^Exactly once · Workshop/);
-  },
+    await checkPendingScript(page);
+    await role(page, 'assignment').first().click();
+    await ready(page);
+    assert.match(await page.title(), /^Exactly once · Workshop/);
 
-  async 'what is missing or damaged is said'(visits) {
-    const watched = (page) => page.route('**/python-*.wasm', (route) => route.abort(), { times: 1 });
-    const options = { ...NO_WORKER, path: '#/lesson/workshop?task=paxos', watched, expect: [/ERR_FAILED|python-/] };
-    const { page } = await visits.visit(options);
+    expect.push(/ERR_FAILED|python-/);
+    await page.route('**/python-*.wasm', (route) => route.abort(), { times: 1 });
+    await lesson.reopen('#/lesson/workshop?task=paxos');
     await verdict(page, 'cargo xtask workshop');
     await role(page, 'reload').click();
     await ready(page);
@@ -346,26 +388,11 @@ export default {
     }
   },
 
-  async 'it is accessible, on a laptop and on a phone'(visits) {
-    for (const options of [{ theme: 'dark' }, { ...PHONE, lang: 'zh' }]) {
-      const { page } = await open(visits, 'task=exactly-once', { ...options, calm: true });
-      await role(page, 'check').click();
-      await role(page, 'why').waitFor({ timeout: CHECK_MS });
-      assert.deepEqual(await findings(page), []);
-      for (const tab of ['functions', 'checks', 'hints']) {
-        await page.locator(`#tab-brief-${tab}`).click();
-        assert.deepEqual(await findings(page, '.workshop__brief'), [], tab);
-        assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), tab);
-      }
-      for (const tab of ['step', 'console', 'timeline']) {
-        await page.locator(`#tab-run-${tab}`).click();
-        assert.deepEqual(await findings(page, '.debugger'), [], tab);
-        assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= document.documentElement.clientWidth), tab);
-      }
-      await page.locator('.cm-content').focus();
-      await page.keyboard.press('Escape');
-      await page.keyboard.press('Tab');
-      assert.equal(await page.evaluate(() => document.activeElement.dataset.role), 'run-program');
-    }
+  async 'it is accessible on a laptop and on a phone, errors and runaways name their line, and what is printed stays text'(visits) {
+    const laptop = await open(visits, 'task=exactly-once', { theme: 'dark', calm: true });
+    await checkAccess(laptop.page);
+    const phone = await open(visits, 'task=exactly-once', { ...PHONE, lang: 'zh', calm: true });
+    await checkAccess(phone.page);
+    await checkErrors(phone.page);
   },
 };
