@@ -33,7 +33,7 @@ fn option_letter(option: usize) -> char {
     char::from(b'a' + option as u8)
 }
 
-fn right_letters(item: &Item) -> String {
+pub(super) fn right_letters(item: &Item) -> String {
     let right = item.options.iter().enumerate().filter(|(_, (_, is_right))| *is_right);
     kit::joined(right.map(|(index, _)| option_letter(index).to_string()), ", ")
 }

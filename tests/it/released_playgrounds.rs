@@ -12,6 +12,7 @@ fn they_replay_to_their_digests_and_open_in_their_playgrounds() {
     replay(include_str!("released/playgrounds-ecbe544f.txt"), 76);
     replay(include_str!("released/playgrounds-883e767d.txt"), 8);
     replay(include_str!("released/playgrounds-0.1.6.txt"), 4);
+    replay(include_str!("released/playgrounds-0.1.7.txt"), 2);
 }
 
 fn replay(rows: &str, count: usize) {

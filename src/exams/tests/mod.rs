@@ -1,3 +1,4 @@
+mod keys;
 mod moodle;
 
 use super::paper::{Paper, Part};
@@ -17,6 +18,13 @@ fn print(exam: &Exam, catalog: &Catalog, part: Part) -> String {
     Paper { exam, catalog, part, site: "https://example.org/" }.file()
 }
 
+/// Each answer of the key, which lists it as `<li>A-1 <b>c</b>`.
+fn answers(exam: &Exam, catalog: &Catalog) -> Vec<String> {
+    let key = print(exam, catalog, Part::Key);
+    let answers = key.split("<li>").filter(|it| it.starts_with(|first: char| first.is_ascii_uppercase()));
+    answers.map(|it| it.split_once("</b>").unwrap().0.replace("<b>", "")).collect()
+}
+
 #[test]
 fn a_stored_link_gives_the_same_exam_after_pools_have_grown() {
     let (exam, grown, mut small) = (stored(), Catalog::whole(), Catalog::whole());
@@ -26,10 +34,14 @@ fn a_stored_link_gives_the_same_exam_after_pools_have_grown() {
     for part in [Part::Questions, Part::Key] {
         assert_eq!(print(&exam, &small, part), print(&exam, &grown, part));
     }
-    let key = print(&exam, &grown, Part::Key);
-    // The key lists each answer as `<li>A-1 <b>c</b>`.
-    let answers = key.split("<li>").filter(|it| it.starts_with(['A', 'B'])).map(|it| it[..8].replace("<b>", ""));
-    assert_eq!(kit::joined(answers, ", "), "A-1 c, A-2 c, A-3 a, B-1 c, B-2 c, B-3 a");
+    assert_eq!(answers(&exam, &grown).join(", "), "A-1 c, A-2 c, A-3 a, B-1 c, B-2 c, B-3 a");
+}
+
+#[test]
+fn an_exam_that_0_1_7_printed_keeps_its_key() {
+    let mut lines = include_str!("../../../tests/it/released/exam-0.1.7.txt").lines();
+    let exam = Exam::read(lines.next().unwrap().strip_prefix(ADDRESS).unwrap(), Lang::En).unwrap();
+    assert_eq!(answers(&exam, &Catalog::whole()), Vec::from_iter(lines));
 }
 
 #[test]

@@ -20,6 +20,8 @@ mod at_883e767d;
 mod v0_1_5;
 #[rustfmt::skip]
 mod v0_1_6;
+#[rustfmt::skip]
+mod v0_1_7;
 
 const _: () = {
     use netsplit::checks::{Kind, Mark, Monitor, Signal, Verdict, Watch, sometimes};

@@ -182,6 +182,25 @@ fn the_storage_and_the_file_of_0_1_6_open_whole() {
 }
 
 #[test]
+fn the_storage_and_the_file_of_0_1_7_open_whole_with_exams_dates_and_the_bin() {
+    let file = include_str!("../../../../tests/it/released/courses-0.1.7.json");
+    let old = Browser::with(include_str!("../../../../tests/it/released/storage-0.1.7.json")).open();
+    let new = Browser::default().open();
+    let (stored, restored) = (MyCourses::new(&old, EN), MyCourses::new(&new, EN));
+    assert_eq!(restored.restore(file), Ok(Restored { added: 5, ..Restored::default() }));
+    let (quiz, exam) = ("Quiz 1: 共识", "Midterm & 期中");
+    assert_eq!(names(stored), [quiz, "Week 9", exam, exam, "Week 9: 指向"].join(", "));
+    assert_eq!((stored.export(), restored.export()), (file.to_owned(), file.to_owned()));
+    let handed_out_ms = Some(1_798_951_623_614);
+    assert_eq!(stored.dates(&stored.items(Kind::Exam)[0]), Dates { changed_ms: handed_out_ms, handed_out_ms });
+    assert_eq!(stored.changed_since_backup(), Some(0));
+
+    stored.binned().iter().for_each(|(_, binned)| stored.bring_back(binned).unwrap());
+    let with_bin = [quiz, "Week 9", "Week 10", exam, exam, "Mock exam", "Week 9: 指向", "Week 3: 重试", "出租车"];
+    assert_eq!(names(stored), with_bin.join(", "));
+}
+
+#[test]
 fn a_printed_exam_and_its_later_draft_move_to_another_browser() {
     let (page, other) = (Browser::default().open(), Browser::default().open());
     let [printed, edited] = [1, 2].map(|number| format!("title=Final&in=en&versions=1&q=raft.vote.{number}&v=1"));
