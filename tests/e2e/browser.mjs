@@ -79,7 +79,7 @@ const USUAL = {
   calm: false,
   scripts: true,
   // Lets a run play by itself. Otherwise it moves only when the test fast-forwards it: see clock.mjs.
-  realTime: true,
+  realTime: false,
   // Plays in real time at the browser's own frame rate, for those who look at frames: see `fewerFrames`.
   smooth: false,
   base: null,

@@ -50,10 +50,15 @@ export function installClock({ isHeld } = {}) {
     pending.delete(id);
     entry?.callback(...values);
   };
+  // The app also calls the workshop's editor, which then asks for frames of its own.
+  const isCalledByApp = () => {
+    const [callers, app] = new Error().stack.split('wasm-function');
+    return app !== undefined && !callers.includes('/workshop/editor');
+  };
   const frameTime = () => performance.now() + skipped_ms;
   Date.now = () => now() + skipped_ms;
   globalThis.requestAnimationFrame = (callback) => {
-    if (!isOfApp.has(callback)) isOfApp.set(callback, new Error().stack.includes('wasm-function'));
+    if (!isOfApp.has(callback)) isOfApp.set(callback, isCalledByApp());
     const id = requestAnimationFrame(() => (isHeld && isOfApp.get(callback)) || fire(frames, id, frameTime()));
     frames.set(id, { callback });
     return id;
@@ -81,9 +86,6 @@ export function installClock({ isHeld } = {}) {
     for (await rendered(); globalThis.pending.loads > 0; await rendered()) await nextTask();
   }
   globalThis.settled = settled;
-
-  /** From now on only `fastForward` brings frames, so a run does not move while the test aims at it. */
-  globalThis.holdFrames = () => void (isHeld = true);
 
   /** Fires each timer at its due time, and then one frame. */
   async function skip(ms) {

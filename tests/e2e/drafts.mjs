@@ -97,15 +97,12 @@ export default {
       touch: () => link.dispatchEvent('pointercancel'),
       menu: () => link.dispatchEvent('contextmenu'),
       drag: () => page.locator('[data-role=course-link]').dispatchEvent('dragstart'),
-      async address() {
-        const tab = await secondTab(page, await link.getAttribute('href'));
-        await tab.getByRole('heading', { name: 'address' }).waitFor();
-        await tab.close();
-      },
+      address: async () => (await secondTab(page, await link.getAttribute('href'))).getByRole('heading', { name: 'address' }).waitFor(),
       draft() {},
     };
     for (const [title, take] of Object.entries(ways)) {
       await page.locator('[data-role=title]').fill(title);
+      await link.and(page.locator(`[href*="title=${title}"]`)).waitFor();
       await take();
       await page.getByText(title === 'draft' ? 'as a draft' : 'This version is saved').waitFor();
     }

@@ -14,7 +14,7 @@ import { LESSONS, forEachLesson } from './lessons.mjs';
 import { tagged } from './tags.mjs';
 import { walkStories } from './walk.mjs';
 
-/** Steps until the run stands at that step, or has nothing left to do. The visit needs `clock`. */
+/** Steps until the run stands at that step, or has nothing left to do. */
 export async function step(lesson, until) {
   await lesson.unasked();
   // In the page, so that the moments on the way are not painted.
@@ -165,7 +165,7 @@ async function crashAndShare(visits, lesson) {
   const theme = LESSONS.indexOf(lesson) % 2 ? 'dark' : 'light';
   // Trunk's build has no page of its own for any lesson.
   const hasPages = (await fetch(`${visits.address}raft/`, { method: 'HEAD' })).ok;
-  const visit = await visits.visit({ ...PHONE, theme, path: hasPages ? `${id}/` : `#/lesson/${id}`, clock: true });
+  const visit = await visits.visit({ ...PHONE, theme, path: hasPages ? `${id}/` : `#/lesson/${id}` });
   await assertAlive(visit);
   const link = await crashAndWork(visit);
   assert.equal(netsplit('run', id, '--link', link.address).json.digest, link.digest);

@@ -87,6 +87,7 @@ export class Lesson {
   /** Goes to another hash without loading the site anew, and waits until the page has what it needs for that. */
   async follow(hash) {
     await this.page.evaluate((hash) => new Promise((changed) => {
+      if (new URL(hash, location).href === location.href) throw new Error(`The page is at ${hash} already.`);
       addEventListener('hashchange', () => setTimeout(changed), { once: true });
       location.hash = hash;
     }), hash);

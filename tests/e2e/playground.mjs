@@ -22,7 +22,7 @@ const CONTROLS_MAX = { laptop: 33, phone: 17, projector: 18 };
 const CHARGES = ['charged once', 'charged twice'];
 
 async function open(visits, path, options = {}) {
-  const lesson = await visits.visit({ ...LAPTOP, path, clock: true, before: 'Element.prototype.requestFullscreen = async () => {};', ...options });
+  const lesson = await visits.visit({ ...LAPTOP, path, before: 'Element.prototype.requestFullscreen = async () => {};', ...options });
   await lesson.page.locator('[data-role=run]').waitFor();
   return lesson;
 }
@@ -141,9 +141,11 @@ export default {
   ...forEachLesson([], ({ id }) => (LECTURES[id] ? { 'each of its stories has one': (visits) => playsLecture(visits, id) } : {})),
 
   async 'the suggestions stay in place, and an optional one changes the outcome'(visits) {
-    for (const screen of [LAPTOP, PHONE]) {
-      const lesson = await open(visits, '#/lesson/voting?play=1', screen);
-      const { page } = lesson;
+    const lesson = await open(visits, '#/lesson/voting?play=1', PHONE);
+    const { page } = lesson;
+    for (const { width, height } of [PHONE, LAPTOP]) {
+      await page.setViewportSize({ width, height });
+      if (width === LAPTOP.width) await lesson.revisit('#/lesson/voting?play=1');
       await page.locator(NEXT).waitFor();
       const places = () => page.$$eval('[data-role=suggestion]', (all) => all.map((it) => it.getBoundingClientRect().toJSON()));
       const before = await places();
@@ -153,19 +155,6 @@ export default {
       assert.notEqual((await outcomes(lesson))[0], right);
       assert.deepEqual(await places(), before);
     }
-  },
-
-  async 'both sides say how they stand so far, and an armed drop shows on its link'(visits) {
-    const lesson = await open(visits, '#/lesson/raft?play=1');
-    const { page } = lesson;
-    await page.locator(NEXT).waitFor();
-    await watch(lesson, NEXT);
-    await page.locator(SHOWN_SIDE, { hasText: /so far\s*S4 takes over/ }).waitFor();
-    assert.match(await page.innerText(OTHER_SIDE), /so far · Watch\s+nobody takes over/i);
-    assert.equal(await page.locator('.outcome[data-good]').count(), 0);
-    await lesson.revisit('#/lesson/retry?play=1');
-    await page.getByRole('button', { name: 'Drop the next reply' }).click();
-    await page.locator('.armed', { hasText: 'drop the next' }).waitFor();
   },
 
   async "a phone shows the outcome and the whole account of the learner's own act, and the outcomes stay in place"(visits) {
@@ -206,7 +195,7 @@ export default {
     }
   }),
 
-  async "the start waits through a tool and a menu, and the switch replays the learner's own act"(visits) {
+  async "the start waits through a tool and a menu, the switch replays the learner's own act, and both sides say how they stand so far"(visits) {
     const lesson = await open(visits, '#/lesson/raft?play=1');
     const { page } = lesson;
     const start = await lesson.status();
@@ -214,6 +203,7 @@ export default {
     await page.locator('.menu').waitFor();
     await page.keyboard.press('Escape');
     await page.locator('[data-tool=crash]').click();
+    await lesson.skip(500);
     assert.deepEqual(await lesson.status(), start);
     await lesson.thing('node-2').click();
     await outcomes(lesson);
@@ -222,6 +212,13 @@ export default {
     assert.deepEqual(await findings(page), []);
     await page.locator('[data-role=start-again]').click();
     assert.deepEqual(await lesson.status(), start);
+
+    await lesson.revisit('#/lesson/raft?play=1');
+    await page.locator(NEXT).waitFor();
+    await watch(lesson, NEXT);
+    await page.locator(SHOWN_SIDE, { hasText: /so far\s*S4 takes over/ }).waitFor();
+    assert.match(await page.innerText(OTHER_SIDE), /so far · Watch\s+nobody takes over/i);
+    assert.equal(await page.locator('.outcome[data-good]').count(), 0);
   },
 
   async 'a clicker steps through the presses and the switch, and back'(visits) {
@@ -244,8 +241,11 @@ export default {
     assert.deepEqual(await lesson.status(), start);
   },
 
-  async 'it works in a frame'(visits) {
+  async 'it works in a frame, where an armed drop shows on its link'(visits) {
     const lesson = await open(visits, '#/lesson/retry?play=1&embed=1', { width: 800, height: 560 });
+    await lesson.page.getByRole('button', { name: 'Drop the next reply' }).click();
+    await lesson.page.locator('.armed', { hasText: 'drop the next' }).waitFor();
+    await lesson.skipTo(RESTS);
     assert.deepEqual(await follow(lesson), CHARGES);
     await watch(lesson, OTHER_SIDE);
     assert.ok(await lesson.inView('[data-role=broken]'));

@@ -17,7 +17,7 @@ const PROJECTORS = [[1280, 720], [1920, 1080]];
 
 /** Runs axe on the whole page once, and then on each panel that was closed. */
 async function checkTabs(visits, lesson, skin) {
-  const visit = await visits.visit({ ...INSPECTING, ...skin, path: `#/lesson/${lesson.id}`, clock: true });
+  const visit = await visits.visit({ ...INSPECTING, ...skin, path: `#/lesson/${lesson.id}` });
   const { page } = visit;
   await step(visit, 40);
   await page.locator('.inspector [role=tabpanel]').first().waitFor();
@@ -62,7 +62,7 @@ export default forEachLesson(['thorough'], (lesson) => ({
   'Continue alone leads through it, in Chinese on a phone': (visits) => eachStory(visits, lesson.id, 'zh'),
 
   'the map leads to it and back, and its link replays': tagged(lesson.id === 'raft' ? ['brief'] : [], async (visits) => {
-    await fromMapAndBack(await visits.visit({ ...AT_START, path: '', clock: true }), lesson.id, 20);
+    await fromMapAndBack(await visits.visit({ ...AT_START, path: '' }), lesson.id, 20);
   }),
 
   async 'its tabs, in English and light; a friend gets the same run'(visits) {
@@ -80,7 +80,7 @@ export default forEachLesson(['thorough'], (lesson) => ({
   'the last row of a hall can read its stage': (visits) => checkHall(visits, lesson),
 
   async 'each of its stored runs opens'(visits) {
-    await playStored(await visits.visit({ ...AT_START, ...PHONE, path: '', clock: true }), lesson.id, visits.address, { isThorough: true });
+    await playStored(await visits.visit({ ...AT_START, ...PHONE, path: '' }), lesson.id, visits.address, { isThorough: true });
   },
 
   ...(lesson.rules.length > 0 && {

@@ -2,6 +2,7 @@
 //! languages. Each rule is a pure function from paths and texts to breaches, with a test that shows that it can fail.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod browser_tests;
 mod determinism;
 mod layers;
 mod leftovers;
@@ -96,6 +97,7 @@ fn the_house_is_tidy() {
     collect_files(root, root, &mut files);
     assert!(files.len() > 50, "the house was looked at");
     let mut all: Vec<Breach> = files.iter().flat_map(|(path, text)| breaches(path, text)).collect();
+    all.extend(browser_tests::breaches(&files));
     all.extend(lessons::breaches(&files));
     all.extend(page::breaches(&files));
     all.extend(terms::breaches(&files));

@@ -1,8 +1,11 @@
 //! Drives the whole model as the page does. Presses are written as in `tests/it/released/presses-*.txt`.
 
+mod free_play;
+mod inspector;
 mod random;
 mod record;
 mod scenarios;
+mod stories;
 
 use super::arrival::{names_only_lesson, new_run};
 use super::outbox::Effect;
