@@ -17,8 +17,8 @@ import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { launch } from '../tests/e2e/browser.mjs';
-import { serve } from '../tests/e2e/server.mjs';
+import { launch } from '../tests/e2e/support/browser.mjs';
+import { serve } from '../tests/e2e/support/server.mjs';
 
 /** @import { Browser, Page } from 'playwright-core' */
 

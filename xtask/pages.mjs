@@ -6,8 +6,8 @@
 
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { launch } from '../tests/e2e/browser.mjs';
-import { serve } from '../tests/e2e/server.mjs';
+import { launch } from '../tests/e2e/support/browser.mjs';
+import { serve } from '../tests/e2e/support/server.mjs';
 
 const [dist, out, ...lessons] = process.argv.slice(2);
 const LANGUAGES = ['en', 'zh-CN'];

@@ -7,8 +7,8 @@ import { resolve } from 'node:path';
 // @ts-expect-error The package has no types.
 import gifenc from 'gifenc';
 import { PNG } from 'pngjs';
-import { APP, launch } from '../tests/e2e/browser.mjs';
-import { serve } from '../tests/e2e/server.mjs';
+import { APP, launch } from '../tests/e2e/support/browser.mjs';
+import { serve } from '../tests/e2e/support/server.mjs';
 
 const NEXT = '[data-role=suggestion].btn--primary';
 const PLAYING = '[data-role=run][data-playing=true]';

@@ -1,8 +1,8 @@
 // Takes the manual's screenshots from a built site: `node screenshots.mjs DIST FOLDER`. CHROME names the browser.
 
 import { join, resolve } from 'node:path';
-import { APP, launch } from '../tests/e2e/browser.mjs';
-import { serve } from '../tests/e2e/server.mjs';
+import { APP, launch } from '../tests/e2e/support/browser.mjs';
+import { serve } from '../tests/e2e/support/server.mjs';
 
 /** What the teacher and the students type, and the one button that is found by its label. */
 const TEXTS = {

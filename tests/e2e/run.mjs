@@ -16,12 +16,12 @@ import { availableParallelism } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { attemptAll, summary } from './attempts.mjs';
-import { Visits, launch, launchFirefox } from './browser.mjs';
-import { Lacking } from './lacking.mjs';
-import { allTests, select } from './select.mjs';
-import { serve } from './server.mjs';
-import { commandFor } from './turns.mjs';
+import { attemptAll, summary } from './runner/attempts.mjs';
+import { Visits, launch, launchFirefox } from './support/browser.mjs';
+import { Lacking } from './runner/missing-program.mjs';
+import { allTests, select } from './runner/select.mjs';
+import { serve } from './support/server.mjs';
+import { commandFor } from './runner/turns.mjs';
 
 const ROOT = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 const PICTURES = join(ROOT, 'test-results');

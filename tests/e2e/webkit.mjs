@@ -13,9 +13,9 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { delimiter, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { attemptAll, summary } from './attempts.mjs';
-import { serve } from './server.mjs';
-import { OTHER_BROWSERS, isInFull } from './turns.mjs';
+import { attemptAll, summary } from './runner/attempts.mjs';
+import { serve } from './support/server.mjs';
+import { OTHER_BROWSERS, isInFull } from './runner/turns.mjs';
 
 const DIST = resolve(process.env.NETSPLIT_DIST ?? join(import.meta.dirname, '../../dist'));
 /** The longest that anything may take: a step of the story plays in real time. */

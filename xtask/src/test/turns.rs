@@ -1,5 +1,5 @@
 //! Which repetitions `--all` runs in full. Every test of a feature runs each time, but the same checks for lesson after
-//! lesson take turns. `tests/e2e/turns.mjs` reads the choice.
+//! lesson take turns. `tests/e2e/runner/turns.mjs` reads the choice.
 
 use std::env;
 use std::fs;

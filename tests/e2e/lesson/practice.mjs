@@ -1,0 +1,131 @@
+// The tab Practice, and See as this node. The right answers come from the command line. hardship.mjs tries it offline.
+
+import assert from 'node:assert/strict';
+import { findings } from '../site/access.mjs';
+import { AT_START, LAPTOP, PHONE } from '../support/browser.mjs';
+import { netsplit } from '../support/cli.mjs';
+import { overflow, tooSmall } from './phone.mjs';
+
+const FEEDBACK = '.practice__feedback';
+
+const questions = (...args) => netsplit('questions', ...args, '--lang', 'en').json.questions;
+
+/** Waits for the question at this place of the round, and gives its id. */
+async function shown(lesson, place) {
+  await lesson.page.getByText(`Question ${place} of 6`).waitFor();
+  await lesson.rendered();
+  return lesson.page.getAttribute('.practice', 'data-question');
+}
+
+/** Presses a key, and waits until the page listens for the next. */
+async function press(lesson, key) {
+  await lesson.page.keyboard.press(key);
+  await lesson.rendered();
+}
+
+/** A mistake leads to the variant that makes it, Back to its feedback, and that to the rule. */
+async function followMistake(lesson, question) {
+  await lesson.follow(question.page);
+  const { page } = lesson;
+  await page.click('[data-option=grant]');
+  const link = page.getByRole('link', { name: 'See what this mistake can break' });
+  assert.match(await link.getAttribute('href'), /variant\.no-up-to-date-check/);
+  await link.click();
+  await page.locator('.bar__warning').waitFor();
+  await lesson.thing('node-0').waitFor();
+  await page.goBack();
+  assert.equal(await shown(lesson, 1), question.id);
+  await page.getByRole('link', { name: 'The rule in Reading' }).click();
+  await page.locator('#read-rules').waitFor();
+}
+
+export default {
+  async 'a round by keyboard survives a reload and marks the tile, and a mistake is named and leads to its variant and its rule'(visits) {
+    const all = questions('raft');
+    const lesson = await visits.visit({ ...LAPTOP, calm: true, path: '#/lesson/raft?practice=vote.2' });
+    const { page } = lesson;
+    for (let place = 1; place <= 6; place++) {
+      const id = await shown(lesson, place);
+      if (place === 4) {
+        await page.reload();
+        assert.equal(await shown(lesson, place), id);
+      }
+      const { options, answer, choose_all, reason } = all.find((it) => it.id === id);
+      for (const chosen of place === 1 ? ['grant'] : answer) await press(lesson, 'abcdef'[options.findIndex((it) => it.id === chosen)]);
+      if (choose_all) await press(lesson, 'Enter');
+      await page.locator(FEEDBACK, { hasText: reason }).waitFor();
+      assert.equal(await page.textContent(`${FEEDBACK} strong`), place === 1 ? 'Not quite.' : 'Right.', id);
+      await press(lesson, 'Enter');
+    }
+    await page.getByRole('heading', { name: '5 of 6 right' }).waitFor();
+    assert.deepEqual(await page.locator('.practice-summary h4').allTextContents(), ['A second candidate in one term']);
+    await lesson.toMap();
+    await page.locator('.map [data-lesson=raft] [data-role=best-round]', { hasText: '5 of 6' }).waitFor();
+    await followMistake(lesson, questions('raft', '--kind', 'vote').find((it) => it.case === 'longer-but-older'));
+  },
+
+  async 'a phone has room for four tabs and for twins, which can be played, and has the language in its menu'(visits) {
+    const question = questions('retry', '--kind', 'charged').find(({ twin }) => twin);
+    const lesson = await visits.visit({ ...PHONE, calm: true, path: question.page });
+    const { page } = lesson;
+    assert.equal(await shown(lesson, 1), question.id);
+    for (const part of ['[data-role=picker] > button', '#tab-story', '#tab-play', '#tab-practice', '#tab-tasks', '[data-role=menu] > button']) {
+      assert.ok(await lesson.inView(part), part);
+    }
+    assert.deepEqual(await tooSmall(page, '.tabs__tab, [data-option]'), []);
+    assert.ok((await overflow(page)) <= 0, 'the open question fits');
+    assert.equal(await page.locator('.twin, .stage').count(), 0);
+    await page.tap('[data-option=cannot-tell]');
+    await page.locator('.twin').nth(1).waitFor();
+    assert.ok((await overflow(page)) <= 0, 'the twins fit');
+    assert.deepEqual(await findings(page), []);
+    assert.ok(await page.isHidden('[data-role=language]'));
+    await lesson.using(page.locator('[data-role=menu-language]'), (it) => it.tap());
+    await page.getByRole('link', { name: '播放这两次运行' }).tap();
+    await page.locator('.compare .stage').nth(1).waitFor();
+  },
+
+  async "a story's last card leads to practice, a damaged address is named, and a clicker reveals an answer only in presenter mode"(visits) {
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP, path: '#/lesson/retry?story=lost&card=lost-reply' });
+    await lesson.page.locator('[data-story=lost-reply]').waitFor();
+    await lesson.unasked();
+    await lesson.toCard(null);
+    await lesson.page.click('[data-role=to-practice]');
+    assert.match(await shown(lesson, 1), /^retry\//);
+
+    await lesson.revisit('#/lesson/retry?practice=zebra');
+    const { page } = lesson;
+    await page.getByRole('alert').filter({ hasText: '“zebra”' }).waitFor();
+    await lesson.follow('#/lesson/retry?practice=charged.999');
+    await page.getByRole('alert').filter({ hasText: '“charged.999”' }).waitFor();
+    await lesson.button('Start a round').click();
+    const first = await shown(lesson, 1);
+    await press(lesson, 'PageDown');
+    assert.equal(await page.locator(FEEDBACK).count(), 0);
+    await press(lesson, 'p');
+    await page.locator('.presenter .practice').waitFor();
+    await press(lesson, 'PageDown');
+    await page.locator(FEEDBACK).waitFor();
+    await press(lesson, 'PageDown');
+    assert.notEqual(await shown(lesson, 2), first);
+    await press(lesson, 'PageUp');
+    assert.equal(await shown(lesson, 1), first);
+  },
+
+  async 'a node does not see that another was crashed from the tray'(visits) {
+    const lesson = await visits.visit({ ...AT_START, ...LAPTOP });
+    const { page } = lesson;
+    const leader = await lesson.toLeader();
+    await lesson.menu(leader.id, 'See as this node');
+    await page.locator('.as-node .party--own', { hasText: leader.name }).waitFor();
+    const tray = await lesson.tray('nodes');
+    await tray.locator(`[data-thing=${leader.id === 'node-0' ? 'node-1' : 'node-0'}]`).click();
+    await tray.getByRole('button', { name: 'Crash', exact: true }).click();
+    await lesson.closeTray();
+    await lesson.skip(500);
+    assert.equal(await page.locator('.stage, .account, [data-role=last-act], [data-role=in-flight]').count(), 0);
+    assert.doesNotMatch(await page.innerText('.lesson'), /reaches|crashe[sd]/i);
+    await page.click('[data-role=see-all]');
+    await page.locator('[data-role=last-act]', { hasText: /crash/i }).waitFor();
+  },
+};

@@ -1,0 +1,48 @@
+// The editor of exams. Native tests cover what an exam and a bank contain.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { findings } from '../site/access.mjs';
+import { LAPTOP } from '../support/browser.mjs';
+import { printed } from '../support/cli.mjs';
+
+export default {
+  async 'an exam is printed without answers, saved as the command line saves it, and kept after a change'(visits) {
+    const { page } = await visits.visit({ ...LAPTOP, calm: true, path: '#/teach/exam' });
+    const questions = page.locator('.paper__question');
+    await page.locator('[data-lesson=paxos] input').check();
+    await page.locator('[data-kind=guide] select').selectOption('1');
+    await page.locator('[data-role=title]').fill('<b>Q&A</b>');
+    await page.locator('[data-role=versions]').selectOption('26');
+    await page.locator('[data-role=repeats]').waitFor();
+    await page.locator('[data-role=versions]').selectOption('2');
+    await page.locator('[data-role=repeats]').waitFor({ state: 'detached' });
+    assert.deepEqual(await findings(page), []);
+
+    const [link, texts] = [page.url(), await questions.allTextContents()];
+    assert.equal(texts.length, 8);
+    for (const [role, ...format] of [['exam', 'html'], ['key', 'key'], ['bank', 'moodle'], ['pools', 'moodle', '--whole-pools']]) {
+      const [file] = await Promise.all([page.waitForEvent('download'), page.locator(`[data-role=save-${role}]`).click()]);
+      assert.equal(await readFile(await file.path(), 'utf8'), printed('questions', link, '--export', ...format).stdout, role);
+    }
+
+    await page.getByLabel('Show the key').check();
+    await page.evaluate(() => { globalThis.print = () => document.body.setAttribute('data-printed', ''); });
+    await page.locator('[data-role=print]').click();
+    await page.locator('[data-printed]').waitFor();
+    await page.emulateMedia({ media: 'print' });
+    const onPaper = await page.locator('body').innerText();
+    assert.match(onPaper, /^<b>Q&A<\/b>\s+Version A.*A-4\..*Version B.*B-4\./s);
+    assert.doesNotMatch(onPaper, /Replace|Answer key|practice=/);
+    await page.emulateMedia({ media: 'screen' });
+
+    await page.locator('[data-role=replace]').first().click();
+    await page.locator('[data-role=saved]', { hasText: 'as a draft' }).waitFor();
+    assert.equal((await questions.allTextContents()).filter((text) => !texts.includes(text)).length, 2);
+    await page.evaluate(() => { location.hash = '#/teach/courses'; });
+    await page.reload();
+    await page.locator(`a[href="${new URL(link).hash}"]`).first().click();
+    await questions.first().waitFor();
+    assert.deepEqual(await questions.allTextContents(), texts);
+  },
+};

@@ -1,0 +1,92 @@
+// The page grades platforms' downloads as the command line does, and asks where it is unsure.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { fileURLToPath } from 'node:url';
+import { findings } from '../site/access.mjs';
+import { grader, saved, written } from '../support/classroom.mjs';
+import { printed } from '../support/cli.mjs';
+
+const caseOf = (name) => fileURLToPath(new URL(`../../it/cli_grade/cases/${name}`, import.meta.url));
+const MOODLE = (await readFile(caseOf('moodle/course-link.txt'), 'utf8')).trim().split('?')[1];
+const ONE_TASK = 'l=raft:two-terms&v=1';
+
+/** Grades a file by itself on the page, and waits for the account. */
+async function grade(page, file) {
+  await (await page.$('[data-role=clear-given]'))?.click();
+  await page.locator('[data-role=account]').waitFor({ state: 'detached' });
+  await page.locator('[data-role=files]').setInputFiles(file);
+  await page.locator('[data-role=account]').waitFor();
+}
+
+async function checkFormats(page, course, files) {
+  for (const file of files.map(caseOf)) {
+    await grade(page, file);
+    assert.equal(String(await saved(page, 'save-marks')), printed('grade', file, '--course', course, '--marks').stdout, file);
+  }
+}
+
+export default {
+  async "Moodle's formats give the marks of the command line, and a gradebook is filled only when its students and its maximum are clear"(visits) {
+    const page = await grader(visits, MOODLE);
+    await checkFormats(page, MOODLE, ['moodle/quiz-responses.ods', 'moodle/quiz-responses.json', 'moodle/scorm-interactions.xlsx', 'moodle/hw1-worksheet.csv']);
+
+    const choose = (name) => page.locator('[data-role=gradebook]').setInputFiles(caseOf(`moodle/${name}`));
+    const filled = (download, book, ...more) => printed('grade', caseOf(`moodle/${download}`), '--course', MOODLE, '--into', caseOf(`moodle/${book}`), ...more).stdout;
+    await grade(page, caseOf('moodle/group-swap.zip'));
+    await choose('gradebook.csv');
+    await page.locator('[data-role=doubts]').waitFor();
+    assert.equal(await page.locator('[data-role=save-marks], [data-role=save-gradebook], [data-role=marks]').count(), 0);
+    await choose('group-swap-worksheet.csv');
+    assert.equal(String(await saved(page, 'save-gradebook')), filled('group-swap.zip', 'group-swap-worksheet.csv'));
+
+    await grade(page, caseOf('moodle/scorm-interactions.txt'));
+    await page.locator('[data-role=cautions]', { hasText: 'the score 100' }).waitFor();
+    await choose('gradebook.csv');
+    await page.locator('[data-role=column]').selectOption({ index: 12 });
+    await page.locator('[data-role=scale]', { hasText: 'Enter the maximum' }).waitFor();
+    assert.ok(await page.locator('[data-role=save-gradebook]').isDisabled());
+    await page.locator('[data-role=maximum]').fill('100');
+    assert.equal(String(await saved(page, 'save-gradebook')), filled('scorm-interactions.txt', 'gradebook.csv', '--column', '12', '--max', '100'));
+    // axe counts a button that is scrolled half under the bar as too small.
+    await page.evaluate(() => scrollTo(0, 0));
+    assert.deepEqual(await findings(page), []);
+  },
+
+  async 'other formats give those marks too, decomposed names match, and a gradebook keeps its bytes and its excuses'(visits) {
+    const page = await grader(visits, ONE_TASK);
+    await checkFormats(page, ONE_TASK, ['public/2e/form.csv', 'public/4c/hw.mbox', 'public/7g/a.xls']);
+    await checkFormats(page, ONE_TASK, ['quirks/thunderbird-mixed.mbox', 'quirks/header-like.zip', 'quirks/comment.ods']);
+
+    const book = (grade) => Buffer.from(`name,student id,grade\r\n"Zoë Müller",s101,${grade}\r\nBo Sample,s102,EX\r\n`, 'latin1');
+    await grade(page, ['quirks/mac-names.zip', 'quirks/count.xlsx'].map(caseOf));
+    await page.getByText('count.xlsx: skipped').waitFor();
+    await page.locator('[data-role=gradebook]').setInputFiles(await written('book.csv', book('')));
+    await page.getByText('book.csv: it is not UTF-8').waitFor();
+    await page.locator('[data-role=scale]', { hasText: '"EX" stays' }).waitFor();
+    assert.deepEqual(await saved(page, 'save-gradebook'), book('1'));
+    assert.deepEqual(await findings(page, '[data-role=filling]'), []);
+  },
+
+  async 'the teacher settles what is not clear: whose a shared run is, and the columns, from a list or by a roster'(visits) {
+    const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
+    const form = await written('form.csv', `Name,Answer,Vihje\nAda,${other},${one}\nBo,,${one}\nCy,,${one}\n`);
+    const page = await grader(visits, ONE_TASK);
+    await grade(page, form);
+    await page.locator('[data-role=doubts]', { hasText: 'may be part of the question' }).waitFor();
+    await page.locator('[data-role=shared-runs]').selectOption({ index: 1 });
+    const { stdout } = printed('grade', form, '--course', ONE_TASK, '--marks', '--ignore-shared-runs');
+    assert.equal(String(await saved(page, 'save-marks')), stdout);
+
+    const namesakes = await written('form.csv', `Name,Code,Answer\nSam,a7001,${one}\nSam,a7002,${other}\n`);
+    const names = async () => (await page.locator('[data-role=marks]').waitFor(), page.locator('[data-role=marks] tbody th').allTextContents());
+    await grade(page, namesakes);
+    await page.locator('[data-role=id-column]').selectOption('Code');
+    assert.deepEqual(await findings(page), []);
+    await page.locator('[data-role=use-columns]').click();
+    assert.deepEqual(await names(), ['Sam (a7001)', 'Sam (a7002)']);
+    await grade(page, namesakes);
+    await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', 'Sam One,a7001\nSam Two,a7002\n'));
+    assert.deepEqual(await names(), ['Sam One', 'Sam Two']);
+  },
+};

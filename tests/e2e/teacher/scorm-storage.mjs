@@ -1,0 +1,253 @@
+// What a SCORM package keeps when requests are lost or tabs compete. These tests open no page.
+//
+// The `Ledger` reports solved tasks to the learning platform (LMS), and keeps a copy in the browser's storage. `tracks`
+// are the SCORM values on the platform's server. A short run fits into one response of the report; a long one needs
+// several.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+import { player, responsesIn, runsIn } from '../support/moodle.mjs';
+
+const sourceOf = (file) => readFile(new URL(`../../../static/scorm/${file}`, import.meta.url), 'utf8');
+const addressOf = (source) => `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`;
+const progress = addressOf(await sourceOf('progress.js'));
+const { hashed, responses, resumed, suspended } = await import(progress);
+const { Ledger } = await import(addressOf((await sourceOf('ledger.js')).replace('./progress.js', progress)));
+
+const TASKS = ['raft/a', 'raft/b', 'raft/c'];
+const COURSE = { query: 'l=raft', tasks: TASKS };
+/** A made-up link of a run. Different values of `first` give different links. */
+const runOf = (length, first) => `2.${Array.from({ length }, (_, nth) => ((first + nth * nth) % 31).toString(36)).join('')}`;
+const SHORT = Object.fromEntries(TASKS.map((task, nth) => [task, runOf(80, nth)]));
+const LONG = Object.fromEntries(TASKS.map((task, nth) => [task, runOf(900 - 300 * nth, nth)]));
+const lines = (runs, tasks = TASKS) => tasks.map((task) => `${task}=${runs[task]}`);
+
+/** The server's values for a new attempt by the student s1. */
+const attempt = (tracks = {}) => ({ 'cmi.core.student_id': 's1', ...tracks });
+
+/** A stand-in for one browser's localStorage, as the getter that `Ledger` takes. */
+function browser(stored = []) {
+  const items = new Map(stored);
+  return () => ({ getItem: (key) => items.get(key) ?? null, setItem: (key, value) => items.set(key, value), removeItem: (key) => items.delete(key) });
+}
+
+/** A launch, as the page makes it. While `isOffline` is set, its requests are lost. */
+function launch(tracks, storage, { course = COURSE, refused, path } = {}) {
+  const tab = { isOffline: false };
+  const api = player(tracks, (changed) => tab.isOffline || Object.assign(tracks, changed), refused);
+  const lms = { get: (name) => String(api.LMSGetValue(name)), set: (name, value) => api.LMSSetValue(name, String(value)) === 'true', commit: () => api.LMSCommit() === 'true' };
+  const ledger = new Ledger(lms, course, storage, path);
+  ledger.open();
+  if (ledger.hasNews) ledger.send();
+  return Object.assign(tab, { api, ledger, solve: (task, run) => ledger.solve(task, run) && ledger.send() });
+}
+
+/** Checks that the server has these tasks: as score, as status, for a new browser, and in its report. */
+function check(tracks, runs, tasks = TASKS) {
+  assert.equal(tracks['cmi.core.score.raw'], ['33.33', '66.67', '100'][tasks.length - 1]);
+  assert.equal(tracks['cmi.core.lesson_status'], tasks.length === 3 ? 'completed' : 'incomplete');
+  assert.deepEqual([...resumed(tracks['cmi.suspend_data']).keys()], tasks);
+  assert.deepEqual(runsIn(tracks), lines(runs, tasks));
+}
+
+/** A seeded generator (linear congruential) of random integers below a bound. */
+function dice(seed) {
+  let state = seed;
+  return (bound) => ((state = (Math.imul(state, 1664525) + 1013904223) >>> 0) >>> 12) % bound;
+}
+
+export default {
+  'opening sets no score, and leaving sets the time'() {
+    const tracks = attempt();
+    const { ledger, api } = launch(tracks, browser());
+    ledger.close(3_723_900);
+    api.LMSFinish();
+    assert.deepEqual(tracks, attempt({ 'cmi.core.lesson_status': 'incomplete', 'cmi.core.exit': 'suspend', 'cmi.core.session_time': '01:02:03' }));
+  },
+
+  "unsent work arrives after the teacher's words have changed"() {
+    const [tracks, storage] = [attempt(), browser()];
+    const tab = launch(tracks, storage, { course: { ...COURSE, query: 'b=brief-bank:A:B&do=Monday&l=raft&title=One&v=1' } });
+    tab.isOffline = true;
+    tab.solve('raft/a', SHORT['raft/a']);
+    launch(tracks, storage, { course: { ...COURSE, query: 'b=brief-bank::&my=2.a&words=2.b&l=raft&title=Two&v=1' } });
+    check(tracks, SHORT, ['raft/a']);
+  },
+
+  'unsent work that 0.1.5 keyed by those words arrives too, and does not outlast a reset'() {
+    const course = { ...COURSE, query: 'do=Monday&l=raft&title=One&v=1' };
+    const [tracks, storage] = [attempt(), browser([[`netsplit.package.${hashed(course.query)}.raft/a.s1`, SHORT['raft/a']]])];
+    launch(tracks, storage, { course }).ledger.delivered();
+    check(tracks, SHORT, ['raft/a']);
+    for (const nth of [1, 2]) assert.equal(launch(attempt(), storage, { course }).ledger.count, 0, `launch ${nth}`);
+  },
+
+  "a teacher's reset removes what the LMS had, but neither a preview nor a lost request does"() {
+    for (const isRelaunched of [false, true]) {
+      const [tracks, storage] = [attempt(), browser()];
+      const tab = launch(tracks, storage);
+      tab.solve('raft/a', SHORT['raft/a']);
+      if (isRelaunched) launch(tracks, storage);
+      else tab.ledger.delivered();
+      tab.isOffline = true;
+      tab.solve('raft/b', SHORT['raft/b']);
+      assert.equal(launch(attempt({ 'cmi.core.lesson_mode': 'browse' }), storage).ledger.count, 2);
+      const reset = attempt();
+      launch(reset, storage);
+      check(reset, SHORT, ['raft/b']);
+    }
+  },
+
+  'a preview after a reset brings nothing back'() {
+    const [storage, reset] = [browser(), attempt({ 'cmi.core.lesson_mode': 'browse' })];
+    const tab = launch(attempt(), storage);
+    tab.solve('raft/a', SHORT['raft/a']);
+    tab.ledger.delivered();
+    launch(reset, storage).api.LMSFinish();
+    assert.equal(launch(Object.assign(reset, { 'cmi.core.lesson_mode': 'normal' }), storage).ledger.count, 0);
+    assert.equal(reset['cmi.core.score.raw'], undefined);
+  },
+
+  'two activities with one package keep their tasks apart, and each can be reset'() {
+    for (const [folder, isDelivered] of [['/', true], ['/mod_scorm/content/1/', false]]) {
+      const [storage, a, b] = [browser(), attempt(), attempt()];
+      const open = (tracks) => launch(tracks, storage, { path: `/${tracks === b ? 8 : 7}${folder}launch.html` });
+      const tab = open(a);
+      tab.solve('raft/a', SHORT['raft/a']);
+      if (isDelivered) tab.ledger.delivered();
+      assert.deepEqual([b, a, b].map((tracks) => open(tracks).ledger.count), [0, 1, 0]);
+      open(b).solve('raft/b', SHORT['raft/b']);
+      assert.deepEqual([b, a, b, attempt()].map((tracks) => open(tracks).ledger.count), [1, 1, 1, 0]);
+      Object.assign(open(a), { isOffline: true }).solve('raft/b', SHORT['raft/b']);
+      assert.deepEqual([b, a].map((tracks) => open(tracks).ledger.count), [1, 2]);
+    }
+  },
+
+  'what a lost request held is sent again, in this visit or the next'() {
+    for (const runs of [SHORT, LONG]) {
+      for (const isLeft of [false, true]) {
+        const [tracks, storage] = [attempt(), browser()];
+        const tab = launch(tracks, storage);
+        tab.isOffline = true;
+        for (const task of TASKS) tab.solve(task, runs[task]);
+        tab.isOffline = false;
+        if (isLeft) launch(tracks, storage);
+        else tab.ledger.send();
+        check(tracks, runs);
+      }
+    }
+  },
+
+  'no task is lost by any order of tabs, tasks and lost requests in one browser'() {
+    for (let seed = 0; seed < 500; seed += 1) {
+      const [roll, tracks, storage, done] = [dice(seed), attempt(), browser(), new Set()];
+      const runs = Object.fromEntries(TASKS.map((task) => [task, [SHORT, LONG][roll(2)][task]]));
+      const tabs = [launch(tracks, storage), launch(tracks, storage)];
+      for (let step = 0; step < 8 || done.size === 0; step += 1) {
+        const [nth, task] = [roll(2), TASKS[roll(3)]];
+        tabs[nth].isOffline = roll(2) === 0;
+        if (roll(3) === 0) tabs[nth] = launch(tracks, storage);
+        else if (done.add(task)) tabs[nth].solve(task, runs[task]);
+      }
+      if (roll(2) === 0) launch(tracks, storage);
+      else Object.assign(tabs[0], { isOffline: false }).ledger.send();
+      assert.doesNotThrow(() => check(tracks, runs, [...done].sort()), `seed ${seed}`);
+    }
+  },
+
+  'two devices keep both short runs at once, and everything once the first opens again'() {
+    for (const runs of [SHORT, LONG]) {
+      const [tracks, laptop] = [attempt(), browser()];
+      const [one, other] = [launch(tracks, laptop), launch(tracks, browser())];
+      one.solve('raft/a', runs['raft/a']);
+      other.solve('raft/c', runs['raft/c']);
+      assert.deepEqual(runsIn(tracks), lines(runs, runs === SHORT ? ['raft/a', 'raft/c'] : ['raft/c']));
+      launch(tracks, laptop);
+      check(tracks, runs, ['raft/a', 'raft/c']);
+    }
+  },
+
+  'the state of 0.1.0 opens whole, and a gap in its report is mended without overwriting a run'() {
+    const tracks = attempt({
+      'cmi.suspend_data': `raft/a=${SHORT['raft/a']},b`,
+      'cmi.core.score.raw': '66.67',
+      'cmi.interactions.1.id': 'raft.b.0',
+      'cmi.interactions.1.student_response': `(s1),raft/b,?run=${SHORT['raft/b']}`,
+    });
+    assert.deepEqual([...launch(tracks, browser()).ledger.solved], [['raft/a', SHORT['raft/a']], ['raft/b', '']]);
+    check(tracks, SHORT, ['raft/a', 'raft/b']);
+    launch(tracks, browser()).solve('raft/c', SHORT['raft/c']);
+    check(tracks, SHORT);
+  },
+
+  "the browser's copy and the suspended data of e1105632 open whole"() {
+    // As that commit wrote them: two tasks were delivered, and the request with a long run was lost. They never change.
+    const runs = { 'raft/a': '2.a', 'raft/b': '2.b', 'raft/c': `2.${'c'.repeat(300)}` };
+    const copy = [
+      ['netsplit.package.1v0ymlt.raft/a.s1', '2.a'],
+      ['netsplit.package.1v0ymlt.raft/b.s1', '2.b'],
+      ['netsplit.package.1v0ymlt.raft/c.s1', `${runs['raft/c']} 3`],
+      ['netsplit.package.1v0ymlt.delivered.s1', 'raft/a raft/b'],
+    ];
+    const kept = { 'cmi.suspend_data': 'raft/a=2.a,b=2.b @1fmmy9t:0:3', 'cmi.core.score.raw': '66.67' };
+    const elsewhere = launch(attempt(kept), browser()).ledger;
+    assert.deepEqual([[...elsewhere.solved.values()], elsewhere.hasNews], [['2.a', '2.b'], false]);
+    const [begun, reset] = [attempt({ 'cmi.core.lesson_status': 'incomplete' }), attempt()];
+    for (const tracks of [begun, reset]) launch(tracks, browser(copy));
+    check(begun, runs);
+    check(reset, runs, ['raft/c']);
+  },
+
+  'a package with other tasks leaves the runs of the one that it replaces'() {
+    const tracks = attempt();
+    launch(tracks, browser(), { course: { query: 'l=raft:b', tasks: ['raft/b'] } }).solve('raft/b', SHORT['raft/b']);
+    launch(tracks, browser()).solve('raft/a', SHORT['raft/a']);
+    assert.match(responsesIn(tracks)[0], /raft\/b/);
+    check(tracks, SHORT, ['raft/a', 'raft/b']);
+  },
+
+  'the copy fills a new attempt, but not that of another student or course'() {
+    const [tracks, storage] = [attempt(), browser()];
+    for (const id of ['s1', '']) launch(attempt({ 'cmi.core.student_id': id }), storage).solve('raft/b', LONG['raft/b']);
+    launch(tracks, storage);
+    check(tracks, LONG, ['raft/b']);
+    for (const id of ['s2', '']) assert.equal(launch(attempt({ 'cmi.core.student_id': id }), storage).ledger.count, 0);
+    assert.equal(launch(attempt(), storage, { course: { ...COURSE, query: 'own=1&l=raft' } }).ledger.count, 0);
+  },
+
+  'long runs that were given the same slots are moved apart'() {
+    const tracks = attempt();
+    launch(tracks, () => ({ getItem: (key) => `${LONG[TASKS.find((task) => key.includes(task))]} 3`, setItem() {} }));
+    check(tracks, LONG);
+  },
+
+  'a visit that solves nothing adds nothing to the report'() {
+    const [tracks, storage] = [attempt(), browser()];
+    launch(tracks, storage).solve('raft/b', LONG['raft/b']);
+    const before = { ...tracks };
+    assert.equal(launch(tracks, storage).ledger.hasNews, false);
+    assert.deepEqual(tracks, before);
+  },
+
+  'the score is recorded without the optional elements, and without storage'() {
+    const forbidden = () => assert.fail('storage is forbidden');
+    const tracks = attempt();
+    const tab = launch(tracks, forbidden, { refused: /score\.m|interactions|preference/ });
+    assert.equal(tab.solve('raft/a', SHORT['raft/a']), true);
+    assert.deepEqual([tracks['cmi.core.score.raw'], tab.ledger.takesRuns, tab.ledger.isCopied], ['33.33', false, false]);
+    assert.equal(launch(attempt(), browser(), { refused: /score\.raw/ }).solve('raft/a', SHORT['raft/a']), false);
+    assert.equal(launch(attempt(), () => ({ getItem: () => 'a b,c' })).ledger.count, 0);
+  },
+
+  "every task fits the LMS's limits, and as many runs as can"() {
+    const solved = new Map(Array.from({ length: 100 }, (_, nth) => [`lesson-${nth % 7}/task-${nth}`, `2.${'A'.repeat(60 + 9 * nth)}`]));
+    const text = suspended(solved, `@${'1'.repeat(300)}`);
+    assert.ok(text.length > 3800 && text.length <= 4096, `${text.length} characters`);
+    const back = resumed(text);
+    assert.deepEqual([...back.keys()].sort(), [...solved.keys()].sort());
+    assert.ok([...back].every(([task, run]) => [solved.get(task), ''].includes(run)));
+    const pieces = responses('s1', 'raft/two-terms', solved.get('lesson-1/task-99'));
+    assert.ok(pieces.length > 3 && pieces.every((piece) => piece.length <= 255));
+    assert.equal(pieces.join('').replaceAll('more:', ''), `(s1),raft/two-terms,?run=${solved.get('lesson-1/task-99')}`);
+  },
+};
