@@ -9,6 +9,7 @@ use crate::translate::{Refusal, translate};
 use crate::{CORE, LOADER, RELEASED, library};
 use std::cell::RefCell;
 use std::rc::Rc;
+use std::sync::Mutex;
 
 pub(crate) const MEMORY_BYTES: usize = 1 << 20;
 const PAGE_BYTES: usize = 4096;
@@ -112,6 +113,10 @@ struct Bridge {
     raiser: i32,
 }
 
+/// The first interpreter of this process, right after its prelude. The prelude always leaves the same memory, so the
+/// other threads copy this instead of running it again.
+static FIRST_START: Mutex<Option<(Bridge, Vec<[u8; PAGE_BYTES]>)>> = Mutex::new(None);
+
 /// An interpreter. A copy shares the pages of memory that are the same.
 pub struct Python {
     runtime: Rc<Runtime>,
@@ -128,6 +133,22 @@ pub struct Python {
 impl Python {
     /// An interpreter that has run the prelude. `None` if the host cannot run it.
     pub fn start(runtime: &Rc<Runtime>) -> Option<Self> {
+        // A page has one thread, and starts one interpreter.
+        if cfg!(target_arch = "wasm32") {
+            return Self::run_prelude(runtime);
+        }
+        let mut first = FIRST_START.lock().ok()?;
+        if let Some((bridge, pages)) = &*first {
+            // A host that can make no machine is found out here, as it is by the prelude.
+            runtime.take_back(runtime.lend()?);
+            return Some(Self::of_pages(runtime, *bridge, pages.iter().copied().map(Rc::new).collect()));
+        }
+        let python = Self::run_prelude(runtime)?;
+        *first = Some((python.bridge, python.pages.borrow().iter().map(|page| **page).collect()));
+        Some(python)
+    }
+
+    fn run_prelude(runtime: &Rc<Runtime>) -> Option<Self> {
         let mut python = Self::begin(runtime, LOADER)?;
         let mut failures = CORE.iter().filter_map(|(name, text)| python.load(name, text));
         failures.next().is_none().then(|| python.resting())
@@ -149,15 +170,14 @@ impl Python {
         let mut machine = runtime.fresh()?;
         let bridge = boot(&mut *machine, main).ok()?;
         let zero = Rc::new([0; PAGE_BYTES]);
-        let zeros = vec![zero; MEMORY_BYTES / PAGE_BYTES];
-        Some(Self {
-            runtime: Rc::clone(runtime),
-            bridge,
-            pages: RefCell::new(zeros.into()),
-            live: Some(machine),
-            is_released: false,
-            lines: Rc::default(),
-        })
+        let mut python = Self::of_pages(runtime, bridge, vec![zero; MEMORY_BYTES / PAGE_BYTES].into());
+        python.live = Some(machine);
+        Some(python)
+    }
+
+    fn of_pages(runtime: &Rc<Runtime>, bridge: Bridge, pages: Rc<[Page]>) -> Self {
+        let (runtime, pages) = (Rc::clone(runtime), RefCell::new(pages));
+        Self { runtime, bridge, pages, live: None, is_released: false, lines: Rc::default() }
     }
 
     /// Loads a module. Returns `None` on success, and otherwise the failed call.

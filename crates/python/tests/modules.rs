@@ -41,6 +41,14 @@ print(choice('abcdefg'), random(), uniform(1, 5), getrandbits(32), randrange(2 *
 }
 
 #[test]
+fn every_thread_starts_the_same_interpreter_unless_its_host_fails() {
+    let lines = || boot(&compiled(Python::start(&runtime()), "import gc\nprint(id([]), gc.mem_free())"), "", 1).1;
+    let first = lines();
+    assert_eq!((first.len(), std::thread::spawn(lines).join().unwrap()), (1, first));
+    assert!(Python::start(&Runtime::new(|| None)).is_none());
+}
+
+#[test]
 fn wide_draws_follow_the_seed_of_the_run_and_not_that_of_the_program() {
     let program = "import random, uuid
 print(random.getrandbits(64))

@@ -130,7 +130,7 @@ pub fn headline(change: &Change, lang: Lang) -> Option<String> {
 }
 
 /// What the ring shows now, in a few short lines.
-fn summary(world: &World<Ch>, census: &mut Census, change: &Change, lang: Lang) -> String {
+fn summary(world: &World<Ch>, census: &Census, change: &Change, lang: Lang) -> String {
     let (config, scheme) = (world.protocol(), world.protocol().scheme_used());
     if let Some(id) = member_down(world).filter(|_| !change.real) {
         return say!(lang, "S{id} is down,\nbut still in\nthe ring", "S{id} 已崩溃，\n但仍在环中");
@@ -140,7 +140,7 @@ fn summary(world: &World<Ch>, census: &mut Census, change: &Change, lang: Lang) 
     }
     let last = last_change(config, change);
     if let Some(headline) = headline(&last, lang) {
-        let mut share = |scheme| whole_percent(census.count(config, scheme, &last).moved);
+        let share = |scheme| whole_percent(census.count(config, scheme, &last).moved);
         let (own, modulo) = (share(scheme), share(Scheme::Modulo));
         let other = match scheme {
             Scheme::Ring => lang.pick("no ring:", "不用环则"),
@@ -207,7 +207,7 @@ pub fn in_the_middle(words: &str) -> Vec<Mark> {
 }
 
 /// The ring, and the schemes side by side.
-pub fn backdrop(world: &World<Ch>, census: &mut Census, lang: Lang) -> Backdrop {
+pub fn backdrop(world: &World<Ch>, census: &Census, lang: Lang) -> Backdrop {
     let Some(change) = Change::of(world) else {
         let half = |from| Mark::Arc {
             centre: CENTRE,
@@ -240,7 +240,7 @@ pub fn backdrop(world: &World<Ch>, census: &mut Census, lang: Lang) -> Backdrop 
     let middle = close_up(world, &change, lang);
     marks.extend(middle.unwrap_or_else(|| in_the_middle(&summary(world, census, &change, lang))));
     let view = |(scheme, count): (Scheme, &Count)| view(config, &change, scheme, count, lang);
-    Backdrop { marks: marks.into(), views: Scheme::ALL.into_iter().zip(&*counts).map(view).collect() }
+    Backdrop { marks: marks.into(), views: Scheme::ALL.into_iter().zip(&counts).map(view).collect() }
 }
 
 fn leaver(change: &Change) -> Option<NodeId> {

@@ -3,18 +3,19 @@
 
 use super::Ch;
 use super::properties::ring_now;
-use crate::protocol::placement::{Scheme, key_hash};
+use crate::protocol::placement::{Scheme, Settings, key_hash};
 use crate::protocol::{Variant, node_label};
 use engine::protocols::variants::Variants;
 use engine::sim::{NodeId, World, sort_few};
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 /// How many keys are counted.
 pub const KEYS: u32 = 100_000;
 /// Into how many equal parts the ring is cut for drawing; a power of two.
 pub const PARTS: usize = 128;
-/// The number of cached placements: the current and next for every scheme, and those of the previous step.
-const PLACEMENTS_MAX: usize = 18;
+/// How many results of each kind are remembered: three memberships under every scheme, for both sides of a playground.
+const REMEMBERED_MAX: usize = 36;
 
 /// A change of membership: the members before and after it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -68,26 +69,59 @@ impl Change {
 /// The owner of each key, as an index into the list of members.
 type Owners = Rc<[u8]>;
 
-/// How many changes are remembered: the one on the ring, and the one of the chart.
-const CHANGES_MAX: usize = 2;
-
-/// A cache of placements, since every scene needs them and the members seldom change.
-#[derive(Default, Debug)]
-pub struct Census {
-    hashes: Rc<[u64]>,
-    cached: Vec<Cached>,
-    /// Every scheme's counts for the most recently requested ring changes.
-    counted: Vec<(Change, Rc<[Count]>)>,
+/// All that decides where the keys are placed.
+#[derive(Clone, PartialEq, Debug)]
+struct Layout {
+    scheme: Scheme,
+    settings: Settings,
+    variants: Variants<Variant>,
+    members: Vec<NodeId>,
 }
 
-/// One cached placement.
+impl Layout {
+    fn new(config: &Ch, scheme: Scheme, members: &[NodeId]) -> Self {
+        Self { scheme, settings: config.settings_used(), variants: config.variants, members: members.to_vec() }
+    }
+}
+
+/// The latest results of a computation, with the most recently used one last.
+type Remembered<K, V> = RefCell<Vec<(K, V)>>;
+
+/// The remembered result for `key`, or else that of `compute`, which is then remembered.
+fn recall<K: PartialEq, V: Clone>(remembered: &Remembered<K, V>, key: K, compute: impl FnOnce() -> V) -> V {
+    let mut remembered = remembered.borrow_mut();
+    let value = match remembered.iter().position(|(known, _)| *known == key) {
+        Some(index) => remembered.remove(index).1,
+        None => compute(),
+    };
+    if remembered.len() >= REMEMBERED_MAX {
+        remembered.remove(0);
+    }
+    remembered.push((key, value.clone()));
+    value
+}
+
+/// Counts the keys, and remembers its results, since every scene needs them and the members seldom change.
 #[derive(Debug)]
-struct Cached {
-    scheme: Scheme,
-    /// Points per node, the load factor, and the deliberate bugs.
-    parameters: (u32, u32, Variants<Variant>),
-    members: Vec<NodeId>,
-    owners: Owners,
+pub struct Census(Rc<Results>);
+
+#[derive(Default, Debug)]
+struct Results {
+    hashes: OnceCell<Vec<u64>>,
+    owners: Remembered<Layout, Owners>,
+    /// These two are by the layout before a change, and the members after it.
+    counts: Remembered<(Layout, Vec<NodeId>), Count>,
+    parts: Remembered<(Layout, Vec<NodeId>), Vec<Part>>,
+}
+
+/// All runs share their results: each restart, story and side of a playground begins with the same few rings.
+impl Default for Census {
+    fn default() -> Self {
+        thread_local! {
+            static SHARED: Rc<Results> = Rc::default();
+        }
+        Self(SHARED.with(Rc::clone))
+    }
 }
 
 /// How one scheme distributes the keys.
@@ -112,56 +146,32 @@ pub struct Part {
 
 impl Census {
     /// The hashes of the keys.
-    fn hashes(&mut self) -> Rc<[u64]> {
-        if self.hashes.is_empty() {
-            self.hashes = (0..KEYS).map(|key| key_hash(&format!("key-{key}"))).collect();
-        }
-        self.hashes.clone()
+    fn hashes(&self) -> &[u64] {
+        self.0.hashes.get_or_init(|| (0..KEYS).map(|key| key_hash(&format!("key-{key}"))).collect())
     }
 
-    fn owners(&mut self, config: &Ch, scheme: Scheme, members: &[NodeId]) -> Owners {
-        let settings = config.settings_used();
-        let parameters = (settings.vnodes, settings.load_percent, config.variants);
-        let hashes = self.hashes();
-        let is_wanted =
-            |cached: &Cached| cached.scheme == scheme && cached.parameters == parameters && cached.members == members;
-        if let Some(index) = self.cached.iter().position(is_wanted) {
-            // The most recently used entry is evicted last.
-            let found = self.cached.remove(index);
-            let owners = found.owners.clone();
-            self.cached.push(found);
-            return owners;
-        }
-        let names: Vec<String> = members.iter().map(|id| node_label(*id)).collect();
-        let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        let placement = config.placement(scheme, &names);
-        let owners = placement.assign(&hashes).into_iter();
-        // There are at most ten nodes.
-        let owners: Owners = owners.map(|node| u8::try_from(node).unwrap_or(0)).collect();
-        if self.cached.len() >= PLACEMENTS_MAX {
-            self.cached.remove(0);
-        }
-        self.cached.push(Cached { scheme, parameters, members: members.to_vec(), owners: owners.clone() });
-        owners
+    fn owners(&self, config: &Ch, scheme: Scheme, members: &[NodeId]) -> Owners {
+        recall(&self.0.owners, Layout::new(config, scheme, members), || {
+            let names: Vec<String> = members.iter().map(|id| node_label(*id)).collect();
+            let names: Vec<&str> = names.iter().map(String::as_str).collect();
+            let owners = config.placement(scheme, &names).assign(self.hashes()).into_iter();
+            // There are at most ten nodes.
+            owners.map(|node| u8::try_from(node).unwrap_or(0)).collect()
+        })
     }
 
-    /// How each scheme distributes the keys, in the order of [`Scheme::ALL`]. All queries to one census use the same
-    /// configuration.
-    pub fn counts(&mut self, config: &Ch, change: &Change) -> Rc<[Count]> {
-        if let Some((_, counts)) = self.counted.iter().find(|(cached, _)| cached == change) {
-            return counts.clone();
-        }
-        let counts = Scheme::ALL.map(|scheme| self.count(config, scheme, change));
-        let counts: Rc<[Count]> = counts.into();
-        if self.counted.len() >= CHANGES_MAX {
-            self.counted.remove(0);
-        }
-        self.counted.push((change.clone(), counts.clone()));
-        counts
+    /// How each scheme distributes the keys, in the order of [`Scheme::ALL`].
+    pub fn counts(&self, config: &Ch, change: &Change) -> Vec<Count> {
+        Scheme::ALL.iter().map(|scheme| self.count(config, *scheme, change)).collect()
     }
 
     /// How a scheme distributes the keys.
-    pub fn count(&mut self, config: &Ch, scheme: Scheme, change: &Change) -> Count {
+    pub fn count(&self, config: &Ch, scheme: Scheme, change: &Change) -> Count {
+        let key = (Layout::new(config, scheme, &change.now), change.next.clone());
+        recall(&self.0.counts, key, || self.count_keys(config, scheme, change))
+    }
+
+    fn count_keys(&self, config: &Ch, scheme: Scheme, change: &Change) -> Count {
         let now = self.owners(config, scheme, &change.now);
         let next = self.owners(config, scheme, &change.next);
         let mut loads = vec![0; change.now.len()];
@@ -174,8 +184,13 @@ impl Census {
     }
 
     /// The parts of the ring, clockwise from place zero, under the scheme in use.
-    pub fn parts(&mut self, config: &Ch, change: &Change) -> Vec<Part> {
+    pub fn parts(&self, config: &Ch, change: &Change) -> Vec<Part> {
         let scheme = config.scheme_used();
+        let key = (Layout::new(config, scheme, &change.now), change.next.clone());
+        recall(&self.0.parts, key, || self.count_parts(config, scheme, change))
+    }
+
+    fn count_parts(&self, config: &Ch, scheme: Scheme, change: &Change) -> Vec<Part> {
         let now = self.owners(config, scheme, &change.now);
         let next = self.owners(config, scheme, &change.next);
         let members = change.now.len();
@@ -208,7 +223,7 @@ mod tests {
 
     #[test]
     fn every_key_is_counted_once_and_few_move_but_under_modulo() {
-        let (mut census, config) = (Census::default(), Ch::new(5));
+        let (census, config) = (Census::default(), Ch::new(5));
         for scheme in Scheme::ALL {
             let count = census.count(&config, scheme, &change(5, 6));
             assert_eq!(count.loads.iter().sum::<u32>(), KEYS);
@@ -226,7 +241,7 @@ mod tests {
 
     #[test]
     fn the_parts_hold_all_keys_and_only_some_move() {
-        let (mut census, config) = (Census::default(), Ch::new(5));
+        let (census, config) = (Census::default(), Ch::new(5));
         let parts = census.parts(&config, &change(5, 6));
         assert_eq!(parts.iter().map(|part| part.keys).sum::<u32>(), KEYS);
         assert!(parts.iter().all(|part| (600..1_000).contains(&part.keys)));
@@ -234,6 +249,27 @@ mod tests {
         assert!(untouched > PARTS / 2, "{untouched}");
         let moved: u32 = parts.iter().map(|part| part.moved).sum();
         assert_eq!(moved, census.count(&config, Scheme::Ring, &change(5, 6)).moved);
+    }
+
+    #[test]
+    fn runs_share_their_results_and_other_settings_or_members_get_their_own() {
+        let (config, change_of_five) = (Ch::new(5), change(5, 6));
+        let owners = || Census::default().owners(&config, Scheme::Ring, &change_of_five.now);
+        assert!(Rc::ptr_eq(&owners(), &owners()));
+        let of = |census: Census, config: &Ch, change: &Change| {
+            (census.counts(config, change), census.parts(config, change))
+        };
+        let with = |settings| Ch { settings, ..Ch::new(5) };
+        let mut known = vec![of(Census::default(), &config, &change_of_five)];
+        for (config, change) in [
+            (Ch::new(5), change(5, 4)),
+            (with(Settings { vnodes: 2, ..config.settings }), change(5, 6)),
+            (with(Settings { table: 101, ..config.settings }), change(5, 6)),
+        ] {
+            let shared = of(Census::default(), &config, &change);
+            assert!(shared == of(Census(Rc::default()), &config, &change) && !known.contains(&shared));
+            known.push(shared);
+        }
     }
 
     #[test]

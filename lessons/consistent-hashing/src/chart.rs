@@ -41,7 +41,7 @@ fn members(mask: u32) -> Vec<NodeId> {
 }
 
 /// The chart. There is none where each key is stored once on a ring: the ring then shows which keys move.
-pub fn chart(world: &World<Ch>, past: &Past<'_>, census: &mut Census, lang: Lang) -> Option<Chart> {
+pub fn chart(world: &World<Ch>, past: &Past<'_>, census: &Census, lang: Lang) -> Option<Chart> {
     let config = world.protocol();
     if is_idea(config) || config.replicas == 1 && config.scheme == Scheme::Ring {
         return None;

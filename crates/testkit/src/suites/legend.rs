@@ -6,7 +6,7 @@ use crate::{Lack, Tested};
 use engine::i18n::Lang;
 use engine::sim::Micros;
 use kit::scene::{Glyph, Scene, SceneMessage, Shape};
-use kit::session::Session;
+use kit::session::{Session, Tally};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -56,14 +56,14 @@ fn kinds<'a>(legend: &'a [Vec<&'static str>], glyph: &Glyph) -> Vec<&'a Vec<&'st
     legend.iter().filter(is_match).collect()
 }
 
-/// Looks at the stage after each step of a stored run, for as long as `visit` gives true; returns its last answer.
-fn scenes_of(entry: &Tested, line: &str, lang: Lang, mut visit: impl FnMut(&dyn Session, &Scene) -> bool) -> bool {
+/// Calls `visit` after each step of a stored run, for as long as it gives true; returns its last answer.
+fn each_step(entry: &Tested, line: &str, mut visit: impl FnMut(&dyn Session) -> bool) -> bool {
     let (_, link) = line.split_once(' ').expect("a name and a link");
     let mut run = (entry.open_link)(link).expect("a stored run opens");
     run.set_questions(false);
     run.seek(0);
     for _ in 0..STEPS {
-        if !visit(&*run, &run.scene(Micros::ZERO, lang)) {
+        if !visit(&*run) {
             return false;
         }
         if !run.step() {
@@ -85,8 +85,15 @@ pub fn every_message_is_in_the_legend_once_and_every_line_is_of_a_message(entry:
         if index >= seeds(stored.len() as u64) && has_messages && unmatched.is_empty() {
             break;
         }
-        scenes_of(entry, line, Lang::En, |_, scene| {
-            for SceneMessage { glyph, .. } in &scene.messages {
+        let mut tally = Tally::default();
+        each_step(entry, line, |run| {
+            let sent_before = tally.messages;
+            run.tally(&mut tally);
+            // A message keeps its glyph, so only a step that sends one can bring another to the stage.
+            if tally.messages == sent_before {
+                return true;
+            }
+            for SceneMessage { glyph, .. } in &run.scene(Micros::ZERO, Lang::En).messages {
                 let kinds = kinds(&legend, glyph);
                 let [kind] = kinds[..] else {
                     panic!("{id}: {glyph:?} is in the legend {} times", kinds.len());
@@ -107,8 +114,9 @@ pub fn what_words_name_is_on_the_stage_in_both_languages(entry: &Tested) {
         let mut unmatched = rows(entry, lang, "named");
         entry.assert_has(Lack::StageTerms, !unmatched.is_empty());
         for line in entry.rows("runs.txt") {
-            let is_any_left = scenes_of(entry, &line, lang, |run, scene| {
-                unmatched.retain(|row| !is_on_stage(entry, run, scene, row[ELEMENT], row[SPELLINGS]));
+            let is_any_left = each_step(entry, &line, |run| {
+                let scene = run.scene(Micros::ZERO, lang);
+                unmatched.retain(|row| !is_on_stage(entry, run, &scene, row[ELEMENT], row[SPELLINGS]));
                 !unmatched.is_empty()
             });
             if !is_any_left {

@@ -28,7 +28,7 @@ impl AnyRun {
         if !self.questions || !start.asked.contains(&None) {
             return false;
         }
-        let (mut state, mut steps_with_act_left) = (self.state.clone(), self.steps_with_act_max());
+        let (mut state, mut steps_with_act_left) = (self.state.unmonitored(), self.steps_with_act_max());
         let mut has_act = false;
         for _ in 0..steps_max {
             let goes_on = state.work() <= self.state.work() + WORK_STRIDE && state.step(&self.branch().script);
@@ -48,7 +48,7 @@ impl AnyRun {
 
     /// Finds the times of the next card, the next notable message, and the story's next act other than `done`.
     pub(super) fn look_ahead(&self, done: Option<&Input>, steps_max: u32) -> Ahead {
-        let (mut state, mut steps_with_act_left) = (self.state.clone(), self.steps_with_act_max());
+        let (mut state, mut steps_with_act_left) = (self.state.unmonitored(), self.steps_with_act_max());
         let next_card = state.at.story.len();
         let mut ahead = Ahead { from: self.now, ..Ahead::default() };
         for _ in 0..steps_max {

@@ -36,6 +36,8 @@ pub(crate) struct Landmarks {
 /// A world with its monitors, without the lesson's types. Story steps and questions are identified by index.
 pub(crate) trait MonitoredWorld: WorldView + Any {
     fn copy(&self) -> Box<dyn MonitoredWorld>;
+    /// Stops checking properties and tasks, in a copy that is only asked about its story and its questions.
+    fn drop_monitors(&mut self);
     /// Takes the act of a script or else the world's own next step, and brings `at` up to date. False when there is
     /// no step.
     fn step(&mut self, entry: Option<&Entry>, at: &mut Position) -> bool;
@@ -176,13 +178,9 @@ impl<L: Taught> Typed<L> {
         }
     }
 
-    /// Shows the last step to the monitors, the story and the questions.
-    fn observe(&mut self, at: &mut Position) {
-        let (world, records) = (&self.world, &self.records[..]);
-        if let Some(loss) = world.last_data_loss() {
-            at.note_loss(loss);
-        }
-        if Watch::observe_all(&mut self.watches, world, records) {
+    /// Shows the last step to the monitors.
+    fn monitor(&mut self, at: &mut Position) {
+        if Watch::observe_all(&mut self.watches, &self.world, &self.records) {
             let properties = self.watches[..self.shared.properties].iter();
             at.violations = properties.filter(|watch| matches!(watch.verdict, Verdict::Violated(..))).count();
         }
@@ -203,6 +201,11 @@ impl<L: Taught> Typed<L> {
                 }
             }
         }
+    }
+
+    /// Shows the last step to the story and the questions.
+    fn observe(&self, at: &mut Position) {
+        let (world, records) = (&self.world, &self.records[..]);
         if let Some(step) = self.shared.story.get(at.story.len())
             && (step.when)(world, records)
         {
@@ -240,6 +243,10 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
         })
     }
 
+    fn drop_monitors(&mut self) {
+        self.watches = Vec::new();
+    }
+
     fn step(&mut self, entry: Option<&Entry>, at: &mut Position) -> bool {
         self.records.clear();
         let world = &mut self.world;
@@ -251,6 +258,12 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
         (at.steps, at.now, at.records) = (world.steps(), world.now(), world.records());
         (at.event_at, at.world_work) = (world.next_at(), world.work());
         self.count_work(at);
+        if let Some(loss) = self.world.last_data_loss() {
+            at.note_loss(loss);
+        }
+        if !self.watches.is_empty() {
+            self.monitor(at);
+        }
         self.observe(at);
         true
     }

@@ -49,6 +49,13 @@ impl Clone for State {
 }
 
 impl State {
+    /// A copy for looking ahead in the story. It has no verdicts, since the monitors take much of a step's time.
+    pub fn unmonitored(&self) -> Self {
+        let mut state = self.clone();
+        state.world.drop_monitors();
+        state
+    }
+
     /// When the next step happens: the script's entry for it, or the world's own event.
     pub fn next_at(&self, script: &Script) -> Option<Micros> {
         match script.at_step(self.at.steps) {
