@@ -131,8 +131,8 @@ async function checkTabs(visit, lesson) {
   });
 }
 
-/** On the opening screen, a crash is named at once and something follows. Under Tasks, nobody but the learner breaks anything. Gives the run's link. */
-async function crashAndWork(lesson) {
+/** On the opening screen, a crash is named at once and something follows. */
+async function crash(lesson) {
   const { page } = lesson;
   const server = page.locator('.nodes .node:not(.node--down) [data-pick]').first();
   await server.press('Enter');
@@ -142,6 +142,11 @@ async function crashAndWork(lesson) {
   assert.equal(await page.getAttribute('#tab-play', 'aria-selected'), 'true');
   assert.match(await page.locator('[data-role=caused] li').first().innerText(), /\w+ \w+/);
   for (const part of ['.transport__play', '[data-role=act]']) assert.ok(await lesson.inView(part), part);
+}
+
+/** Under Tasks, nobody but the learner breaks anything. Gives the run's link. */
+async function work(lesson) {
+  const { page } = lesson;
   await lesson.show('tasks');
   await lesson.fastest();
   await page.$eval('[data-role=run]', ({ dataset }) => dataset.playing === 'true' || document.querySelector('.transport__play').click());
@@ -159,21 +164,18 @@ async function crashAndWork(lesson) {
   return link;
 }
 
-/** Opens a lesson's page on a phone, crashes a node, and gives the run's link. Every other lesson is in the dark theme. */
-async function crashAndShare(visits, lesson) {
+/** Opens a lesson's page on a phone. Every other lesson is in the dark theme. */
+async function openPage(visits, lesson) {
   const { id } = lesson;
   const theme = LESSONS.indexOf(lesson) % 2 ? 'dark' : 'light';
   // Trunk's build has no page of its own for any lesson.
   const hasPages = (await fetch(`${visits.address}raft/`, { method: 'HEAD' })).ok;
-  const visit = await visits.visit({ ...PHONE, theme, path: hasPages ? `${id}/` : `#/lesson/${id}` });
-  await assertAlive(visit);
-  const link = await crashAndWork(visit);
-  assert.equal(netsplit('run', id, '--link', link.address).json.digest, link.digest);
-  return { visit, link };
+  return visits.visit({ ...PHONE, theme, path: hasPages ? `${id}/` : `#/lesson/${id}` });
 }
 
 /** Each lesson has a chunk of its own, which only a fresh load has to wait for. */
-async function loadLink(visit, { hash, digest }) {
+async function loadLink(visit, { id }, { address, hash, digest }) {
+  assert.equal(netsplit('run', id, '--link', address).json.digest, digest);
   await visit.revisit(hash);
   await visit.page.locator('.banner').waitFor();
   await visit.until({ digest });
@@ -194,15 +196,19 @@ async function openChunks(visit, { id }) {
 /** All that a lesson has besides its story, on a phone. Every fifth lesson goes by the map. */
 async function useTools(visits, lesson) {
   const { id, rules } = lesson;
-  const { visit, link } = await crashAndShare(visits, lesson);
+  const visit = await openPage(visits, lesson);
   const { page } = visit;
+  await assertAlive(visit);
+  await crash(visit);
+  const link = await work(visit);
+
   await page.evaluate(() => localStorage.setItem('netsplit.open', 'start'));
   if (LESSONS.indexOf(lesson) % 5 === 0) {
     await page.goto(visits.address);
     await page.waitForSelector(APP);
     await fromMapAndBack(visit, id, 40);
   }
-  await loadLink(visit, link);
+  await loadLink(visit, lesson, link);
 
   await checkTabs(visit, lesson);
   if (rules.length > 0) {
@@ -219,8 +225,11 @@ export default forEachLesson([], (lesson) => ({
   'Continue leads through its stories, whose hardest cards can be read on every screen': tagged(['sample'], (visits) => walkStories(visits, lesson)),
   'its page, a crash, the map, its link, its tabs, a rule and its stored runs work on a phone': (visits) => useTools(visits, lesson),
   'its page, a crash, its link and its chunks work': tagged(['visit'], async (visits) => {
-    const { visit, link } = await crashAndShare(visits, lesson);
-    await loadLink(visit, link);
+    const visit = await openPage(visits, lesson);
+    await crash(visit);
+    await visit.skip(500);
+    await visit.pause();
+    await loadLink(visit, lesson, await visit.share());
     await openChunks(visit, lesson);
   }),
 }));

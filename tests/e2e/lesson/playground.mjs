@@ -207,7 +207,11 @@ export default {
     assert.deepEqual(await lesson.status(), start);
     await lesson.thing('node-2').click();
     await outcomes(lesson);
-    await watch(lesson, OTHER_SIDE);
+    // After a learner's own act the run may play on, so the test waits for the outcome and not for a pause.
+    assert.ok(await lesson.inView(OTHER_SIDE));
+    await page.click(OTHER_SIDE);
+    await lesson.skipTo(`${SHOWN_SIDE} ${OUTCOME}[data-side="1"]`, PRESS_MS_MAX);
+    await lesson.skipTo('[data-role=last-act]', PRESS_MS_MAX);
     assert.equal(await page.innerText('[data-role=last-act]'), 'You crashed S3');
     assert.deepEqual(await findings(page), []);
     await page.locator('[data-role=start-again]').click();
