@@ -143,6 +143,34 @@ async function saveDamaged(page, { file }, trouble) {
   trouble.answer = null;
 }
 
+/** A test of an update that first breaks off, and then comes whole. */
+const updated = ({ savesData }) => troubled(async (visits, host, trouble) => {
+  const lesson = await visits.visit({ inside: true, alive: false, serviceWorker: true, expect: [/favicon|offline\.js/] });
+  const { page } = lesson;
+  await raftIsKept(page);
+  await lesson.toLeader();
+  const { digest } = await lesson.share();
+  const isNextAfterReload = async () => {
+    await page.reload();
+    await page.waitForSelector(`${APP} [data-digest="${digest}"]`);
+    return /-\w{8}ff\.js$/.test(await page.locator('script[type=module]').getAttribute('src'));
+  };
+  await redeploy(host);
+  // No script of a test runs in a service worker.
+  if (savesData) await appendFile(join(host.folder, 'offline.js'), "Object.defineProperty(navigator.connection, 'saveData', { value: true });");
+  const chunk = await host.file(/^raft-\w+\.wasm/);
+  await rename(chunk, `${chunk}.away`);
+  assert.equal(await update(page), 'redundant');
+  trouble.answer = ({ socket }) => socket.destroy();
+  assert.equal(await isNextAfterReload(), false);
+
+  await rename(`${chunk}.away`, chunk);
+  trouble.answer = null;
+  assert.equal(await update(page), 'activated');
+  host.close();
+  assert.equal(await isNextAfterReload(), true);
+});
+
 export default {
   'no damaged file is kept, saving goes on after a break, and the saved site works on a host that fails, hangs or is gone': troubled(async (visits, host, trouble) => {
     const lesson = await visits.visit({ ...FIRST_VISIT, path: 'raft/', expect: [/./], before: withAskAgain });
@@ -229,32 +257,9 @@ export default {
     }
   }),
 
-  'an update that breaks off leaves the old version usable offline, and a whole one keeps the lesson and its run': tagged(['firefox'], troubled(async (visits, host, trouble) => {
-    const lesson = await visits.visit({ inside: true, alive: false, serviceWorker: true, expect: [/favicon|offline\.js/] });
-    const { page } = lesson;
-    await raftIsKept(page);
-    await lesson.toLeader();
-    const { digest } = await lesson.share();
-    const isNextAfterReload = async () => {
-      await page.reload();
-      await page.waitForSelector(`${APP} [data-digest="${digest}"]`);
-      return /-\w{8}ff\.js$/.test(await page.locator('script[type=module]').getAttribute('src'));
-    };
-    await redeploy(host);
-    // An update is needed under Save-Data too, which only Chromium has. No script of a test runs in a service worker.
-    await appendFile(join(host.folder, 'offline.js'), "Object.defineProperty(navigator.connection ?? {}, 'saveData', { value: true });");
-    const chunk = await host.file(/^raft-\w+\.wasm/);
-    await rename(chunk, `${chunk}.away`);
-    assert.equal(await update(page), 'redundant');
-    trouble.answer = ({ socket }) => socket.destroy();
-    assert.equal(await isNextAfterReload(), false);
+  'an update that breaks off leaves the old version usable offline, and a whole one keeps the lesson and its run': tagged(['firefox'], updated({ savesData: false })),
 
-    await rename(`${chunk}.away`, chunk);
-    trouble.answer = null;
-    assert.equal(await update(page), 'activated');
-    host.close();
-    assert.equal(await isNextAfterReload(), true);
-  })),
+  'under Save-Data an update keeps the lesson and its run too': updated({ savesData: true }),
 
   async 'a first visit has no settings, asks for nothing of other lessons, and opens again offline although the host redirects index.html'(visits) {
     const asked = [];
