@@ -166,12 +166,12 @@ export default {
     const other = run.at(-9) === 'A' ? 'B' : 'A';
     const changed = run.slice(0, -9) + other + run.slice(-8);
     for (const bad of [changed, run.slice(0, run.length / 2), 'nonsense', '1.', `${run}A`]) {
-      assert.match(await refusal(lesson, bad, { loads: bad === changed }), /damaged: characters are missing or changed/, bad);
+      assert.match(await refusal(lesson, bad, { loads: bad !== 'nonsense' }), /damaged: characters are missing or changed/, bad);
     }
     const [version, body] = run.split('.');
-    const words = await refusal(lesson, `${Number(version) + 41}.${body}`);
+    const words = await refusal(lesson, `${Number(version) + 41}.${body}`, { loads: true });
     assert.match(words, new RegExp(`engine version ${Number(version) + 41}\\. In this version, ${version},`));
-    assert.match(await refusal(lesson, `1.${'A'.repeat(20_000)}`), /longer than any this page makes/);
+    assert.match(await refusal(lesson, `1.${'A'.repeat(20_000)}`, { loads: true }), /longer than any this page makes/);
     await lesson.revisit(`${link.hash}%E3%80%82`);
     await lesson.until({ digest: link.digest });
   }),

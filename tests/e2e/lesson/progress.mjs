@@ -40,7 +40,7 @@ export default {
     await leaveAtCard4(lesson);
     await lesson.reopen('#/');
     assert.equal(await page.getAttribute('[data-role=continue]', 'href'), `#/lesson/retry?story=lost&card=lost-reply&course=${course}`);
-    await lesson.follow('#/lesson/retry?card=zebra');
+    await lesson.reopen('#/lesson/retry?card=zebra');
     await page.getByText('This story has no card “zebra”').waitFor();
   },
 

@@ -209,6 +209,7 @@ export default {
     await tap(inTray(lesson, 'Cut R2→R4'));
     await tap(tab('requests'));
     await tap(page.locator(REQUEST).first());
+    await lesson.skip(500);
     assert.equal((await lesson.status()).now_us, 0, 'all at one moment');
     await skip();
     for (const control of [tab('messages'), tab('network'), tab('nodes'), node('R2')]) await tap(control);

@@ -186,6 +186,7 @@ export default {
     await page.getByRole('button', { name: 'Reload' }).click();
     await page.waitForSelector('[data-role=run]');
     await lesson.until({ step_min: step });
+    await lesson.skip(500);
     assert.equal((await lesson.status()).step, step);
     await page.getByRole('slider', { name: 'Timeline' }).press('Home');
     assert.equal((await lesson.status()).step, 0);

@@ -186,7 +186,8 @@ export default {
     const answers = [(_, response) => response.writeHead(503).end('Busy'), (_, response) => response.writeHead(200).write('<') || true, () => true];
     for (const answer of answers) {
       trouble.answer = answer;
-      await page.goto(`${visits.address}raft/`);
+      // This lesson was never opened, so only saving can have kept it.
+      await page.goto(`${visits.address}voting/`);
       await page.waitForSelector(`${APP} [data-role=run]`);
     }
     host.close();
@@ -269,6 +270,7 @@ export default {
       await page.locator('.lesson--alive').waitFor();
       assert.equal(await page.locator('.inspector').count(), 0);
       assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
+      await lesson.skip(1_000);
       await raftIsKept(page);
       assert.deepEqual(asked.filter((path) => /^\/(text\/(?!raft\.)|code\/|pictures\/|inline\/|pages-)/.test(path)), []);
       assert.ok(asked.length <= 40, asked.join(' '));

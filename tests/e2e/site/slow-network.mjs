@@ -45,6 +45,7 @@ async function pressNext([selector, done]) {
   const name = nameOf(control);
   if (control.dataset.pick) control.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
   else control.dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }));
+  await globalThis.fastForward(() => false, 100);
   await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
   return name;
 }
