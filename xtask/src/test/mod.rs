@@ -143,7 +143,8 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     let planned = select_stages(wanted, depth)?;
     let scope = Scope { depth, turn: Turn::find(tree, depth)? };
     let (mut report, mut missing_tools, mut compiler) = (Report::new(depth), Vec::new(), None);
-    let (begun, meter) = (Instant::now(), Meter::start());
+    // A single stage has no building to compare with, and a lane's stages are measured by the run that started them.
+    let (begun, meter) = (Instant::now(), (planned.len() > 1).then(Meter::start));
     // A run that is stopped for its length has no summary, so the turn is named first too.
     let turn = scope.turn.line().filter(|_| depth != Depth::Brief);
     turn.iter().for_each(|line| run::tell(line));
@@ -183,7 +184,7 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     let _ = compiler.map(JoinHandle::join);
     let mut left_out = left_out(&planned, depth);
     left_out.extend((*wanted == Stages::Core).then(|| native::BEYOND_CORE.to_owned()));
-    report.remarks.extend(meter.finish().into_iter().chain(turn));
+    report.remarks.extend(meter.and_then(Meter::finish).into_iter().chain(turn));
     run::tell(&report.summary(begun.elapsed(), &left_out));
     match report.has_failed() {
         true => Err(String::new()),
