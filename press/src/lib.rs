@@ -15,6 +15,7 @@ pub mod glossary;
 pub mod looks;
 mod luck;
 pub mod marks;
+mod option_order;
 pub mod prose;
 pub mod rust;
 

@@ -1,7 +1,7 @@
 //! From Markdown to HTML: pure functions that `tests/it/prose/` tests.
 
 use crate::marks::Forms;
-use crate::{formula, luck};
+use crate::{formula, luck, option_order};
 use pulldown_cmark::{CowStr, Event, HeadingLevel, Options, Parser, Tag, TagEnd, html};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
@@ -123,6 +123,14 @@ pub fn sections(file: &str, source: &str, forms: &Forms) -> Result<Vec<Section>,
         if has_class(event, luck::CLASS) {
             section.html = luck::with_note(&section.html, forms.lang);
         }
+        match Vec::from_iter(option_order::CLASSES.into_iter().filter(|class| has_class(event, class)))[..] {
+            [] => {}
+            [class] => match option_order::marked(&section.html, class) {
+                Some(html) => section.html = html,
+                None => return fail("a question without a numbered list of options above its `---`"),
+            },
+            _ => return fail("options are `.ordered` or `.unordered`, not both"),
+        }
         sections.push(section);
         rest = after;
     }
@@ -227,12 +235,16 @@ fn headings(file: &str, source: &str, events: &[Placed], seen: &mut BTreeSet<Str
             continue;
         };
         let at = format!("{file}:{}", line(source, range));
-        let is_question = id.as_deref().is_some_and(|id| kind(id) == "predict");
-        let allowed: &[&str] = if is_question { &[PLAIN, luck::CLASS] } else { &[PLAIN] };
-        let is_known = |class: &CowStr| *level == HeadingLevel::H2 && allowed.contains(&&**class);
+        let further: &[&str] = match id.as_deref().map(kind) {
+            Some("predict") => &[luck::CLASS],
+            Some("quiz") => &option_order::CLASSES,
+            _ => &[],
+        };
+        let is_known =
+            |class: &CowStr| *level == HeadingLevel::H2 && (&**class == PLAIN || further.contains(&&**class));
         if let Some(class) = classes.iter().find(|class| !is_known(class)) {
             return Err(format!(
-                "{at}: the class `.{class}`; a section may have `.{PLAIN}`, and only a section `predict.ID` may have `.{}`",
+                "{at}: the class `.{class}`; a section may have `.{PLAIN}`, a section `predict.ID` also `.{}`, and a section `quiz.ID` also `.ordered` or `.unordered`",
                 luck::CLASS
             ));
         }

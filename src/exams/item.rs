@@ -53,7 +53,8 @@ impl Item {
     /// Reads a section `quiz.ID`: a text, a numbered list, a rule, the right number in bold, and the reason.
     pub fn of_guide((_, title, html): &Section) -> Option<Self> {
         let (asked, answer) = html.split_once("<hr />")?;
-        let (stem, list) = asked.trim_end().strip_suffix("</ol>")?.rsplit_once("<ol>")?;
+        let (stem, list) = asked.trim_end().strip_suffix("</ol>")?.rsplit_once("<ol")?;
+        let (mark, list) = list.split_once('>')?;
         let (number, reason) = answer.trim().strip_prefix("<p><strong>")?.split_once("</strong>")?;
         let right: usize = number.trim_end_matches(['.', '。']).parse().ok()?;
         let options = list.split("</li>").filter_map(|it| it.trim().strip_prefix("<li>"));
@@ -63,8 +64,8 @@ impl Item {
             stem: heading(title) + stem.trim(),
             options: (1..).zip(options).map(|(number, text)| (text.to_owned(), right == number)).collect(),
             is_choose_all: false,
-            // Some reasons speak of "the first option".
-            is_ordered: true,
+            // `press/src/option_order.rs` writes the mark.
+            is_ordered: mark != " data-unordered",
             reason: format!("<p>{}", reason.trim_start_matches(['.', '。', ' ', '\n'])),
             origin: None,
         })
