@@ -17,8 +17,12 @@ async function shown(lesson, place) {
   return lesson.page.getAttribute('.practice', 'data-question');
 }
 
+/** Waits until a press would not be taken for the second half of a double one. */
+const ready = (lesson) => lesson.page.evaluate(() => Promise.all(document.querySelector('.practice, .practice-summary').getAnimations().map((it) => it.finished)));
+
 /** Presses a key, and waits until the page listens for the next. */
 async function press(lesson, key) {
+  await ready(lesson);
   await lesson.page.keyboard.press(key);
   await lesson.rendered();
 }
@@ -51,8 +55,12 @@ export default {
         assert.equal(await shown(lesson, place), id);
       }
       const { options, answer, choose_all, reason } = all.find((it) => it.id === id);
+      if (place === 1) await press(lesson, 'a');
+      await page.locator('[data-option]').first().focus();
+      if (place === 1) await press(lesson, 'Shift+B');
+      assert.equal(await page.locator(FEEDBACK).count(), 0, 'a letter answers only among the options, and without Shift');
       for (const chosen of place === 1 ? ['grant'] : answer) await press(lesson, 'abcdef'[options.findIndex((it) => it.id === chosen)]);
-      if (choose_all) await press(lesson, 'Enter');
+      if (choose_all) await page.press('.practice__next', 'Enter');
       await page.locator(FEEDBACK, { hasText: reason }).waitFor();
       assert.equal(await page.textContent(`${FEEDBACK} strong`), place === 1 ? 'Not quite.' : 'Right.', id);
       await press(lesson, 'Enter');
@@ -83,6 +91,20 @@ export default {
     await lesson.using(page.locator('[data-role=menu-language]'), (it) => it.tap());
     await page.getByRole('link', { name: '播放这两次运行' }).tap();
     await page.locator('.compare .stage').nth(1).waitFor();
+
+    await page.goBack();
+    await page.locator(FEEDBACK).waitFor();
+    await ready(lesson);
+    // The animation stands still, so that a slow machine cannot turn the double tap into two single ones.
+    await page.addStyleTag({ content: '.practice.practice.practice { animation-play-state: paused !important; }' });
+    await page.tap('.practice__next');
+    await page.getByText('第 2 题').waitFor();
+    const option = page.locator('[data-option]').first();
+    await option.scrollIntoViewIfNeeded();
+    const { x, y } = await option.boundingBox();
+    await page.touchscreen.tap(x + 9, y + 9);
+    await lesson.rendered();
+    assert.equal(await page.locator(`${FEEDBACK}, [data-option][aria-pressed=true]`).count(), 0, 'a double tap answers nothing');
   },
 
   async "a story's last card leads to practice, a damaged address is named, and a clicker reveals an answer only in presenter mode"(visits) {

@@ -15,6 +15,8 @@ const QUESTIONS = 24;
 async function answerAndGoOn() {
   const find = (selector) => document.querySelector(selector);
   const press = async (button, awaited) => {
+    // The page ignores a press that follows the last too soon.
+    find('.practice, .practice-summary').getAnimations().forEach((it) => it.finish());
     const start_ms = performance.now();
     find(button).click();
     do {

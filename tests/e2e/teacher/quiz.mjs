@@ -19,10 +19,10 @@ export function answerer(lesson) {
   const all = netsplit('questions', lesson).json.questions;
   return async (page, place, isRight = true) => {
     const id = await shown(page, place);
-    const { options, answer, choose_all } = all.find((it) => it.id === id);
+    const { options, answer } = all.find((it) => it.id === id);
     const wrong = options.find((it) => !answer.includes(it.id)) ?? options[0];
     for (const option of isRight ? answer : [wrong.id]) await page.click(`[data-option="${option}"]`);
-    if (choose_all) await page.click('.practice__next');
+    await page.click('.practice__next');
     await page.locator('.practice__feedback').waitFor();
     await page.click('.practice__next');
     return id;
@@ -55,6 +55,11 @@ export default {
     await other.close();
     await page.locator('[data-option]').first().click();
     await page.getByRole('alert').filter({ hasText: 'another tab' }).waitFor();
+    await page.locator('[data-option]').first().click();
+    await page.focus('.practice__title');
+    for (const key of ['PageDown', 'Space', 'Enter', 'ArrowRight']) await page.keyboard.press(key);
+    await page.locator('[data-option]').first().click();
+    assert.equal(await page.locator('.practice__feedback').count(), 0, 'only Check answers');
     for (let place = 2; place <= 10; place++) await answer(page, place);
     await page.getByRole('heading', { name: '9 of 10 right' }).waitFor();
     await page.click('.practice__next');

@@ -66,14 +66,14 @@ fn RoundPage(&Props { practice, ref tab }: &Props) -> Html {
     let question = use_memo((moment, lang), |_| moment.map(|moment| Question::new(practice, moment, lang)));
     let on_press = {
         let (round, question) = (round.clone(), question.clone());
-        Callback::from(move |press| {
+        keys::without_double_presses(Callback::from(move |press| {
             let mut next = (*round).clone();
             match (press, &*question) {
                 (Press::Forward, None) => next = next.next(practice, random_seed()),
                 (_, question) => next.press(press, question.as_ref()),
             }
             round.set(next);
-        })
+        }))
     };
     use_effect_with(((*round).clone(), lang), move |(round, _)| {
         set_in_address(PRACTICE, Some(&moment.map_or_else(|| "1".to_owned(), |it| address_name(practice, &it))));

@@ -7,7 +7,7 @@ use crate::strings::PracticeStrings;
 use crate::ui::browser::site_url::packed_course;
 use crate::ui::column::variants::is_taken;
 use crate::ui::model::practice::picture::Picture;
-use crate::ui::model::practice::round::{Press, Round, Turn};
+use crate::ui::model::practice::round::{Press, Round, Turn, option_digit};
 use crate::ui::model::practice::variant_that_chooses;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -70,7 +70,7 @@ impl QuestionView<'_> {
                     </details>
                 </div>
                 if !twins.is_empty() { <section class="practice__twins" aria-label={strings.both_runs} tabindex="0">{ markup(twins) }</section> }
-                if is_answered || question.prompt.is_choose_all { { self.buttons() } }
+                if is_answered || self.round.needs_check(question) { { self.buttons() } }
             </div>
         }])
     }
@@ -80,14 +80,15 @@ impl QuestionView<'_> {
         let (is_right, is_multi_select) =
             (!is_unanswered && self.question.answer.has(&option.id), self.question.prompt.is_choose_all);
         let key = char::from(b'A' + index as u8);
+        let keys = option_digit(&self.question.prompt, index).map_or(key.to_string(), |digit| format!("{key} {digit}"));
         let (class, symbol, verdict) = match is_right {
             true => (Some("is-right"), '✓', self.strings.right_option),
             false if is_chosen && !is_unanswered => (Some("is-wrong"), '✕', self.strings.wrong_option),
             false => (None, key, ""),
         };
         html! {
-            <button type="button" {class} data-option={option.id.clone()} aria-keyshortcuts={key.to_string()}
-                aria-pressed={is_multi_select.then(|| is_chosen.to_string())} aria-disabled={(!is_unanswered).then_some("true")}
+            <button type="button" {class} data-option={option.id.clone()} aria-keyshortcuts={keys}
+                aria-pressed={self.round.needs_check(self.question).then(|| is_chosen.to_string())} aria-disabled={(!is_unanswered).then_some("true")}
                 onclick={self.on_press.reform(move |_| Press::Option(index))}>
                 <i aria-hidden="true">{ symbol }</i><span class="unseen">{ verdict }</span><span>{ &option.text }</span>
                 if is_multi_select && is_right && !is_chosen && !self.turn.is_blank() { <small>{ self.strings.missed_option }</small> }

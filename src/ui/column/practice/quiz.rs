@@ -1,5 +1,6 @@
 //! The page on which a student takes a course's quiz, and on which anyone reads the answers that were handed in.
 
+use super::keys::without_double_presses;
 use super::page::{Props, random_seed, use_keys_and_focus};
 use super::question::{QuestionView, back_button, progress};
 use super::summary::missed_cases;
@@ -120,7 +121,8 @@ fn AttemptView(AttemptProps { page, state, set }: &AttemptProps) -> Html {
     let question = use_memo((moment, lang), |_| moment.map(|moment| Question::new(practice, moment, lang)));
     let on_press = {
         let (state, set, question) = (state.clone(), set.clone(), question.clone());
-        Callback::from(move |press| set.set(state.clone().after(practice, press, (*question).as_ref())))
+        let apply = move |press| set.set(state.clone().after(practice, press, (*question).as_ref()));
+        without_double_presses(Callback::from(apply))
     };
     use_keys_and_focus(round, &on_press, tab);
     let Some((question, turn)) = (*question).as_ref().zip(round.turn()) else {

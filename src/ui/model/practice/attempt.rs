@@ -81,7 +81,11 @@ mod tests {
         let question = Question::new(practice, attempt.round.turn().unwrap().moment, Lang::Zh);
         let options = question.prompt.options.iter().enumerate();
         let ticks = options.filter(|(_, it)| question.answer.has(&it.id) == is_right).map(|(at, _)| Press::Option(at));
-        let presses = ticks.chain(question.prompt.is_choose_all.then_some(Press::Forward)).chain([Press::Forward]);
+        // Where every option is right, one alone is wrong.
+        let presses = ticks.chain(
+            (!is_right && question.answer.ids.len() == question.prompt.options.len()).then_some(Press::Option(0)),
+        );
+        let presses = presses.chain([Press::Forward; 2]);
         presses.fold(attempt, |attempt, press| attempt.after(practice, press, Some(&question)).unwrap())
     }
 
@@ -106,6 +110,19 @@ mod tests {
             assert_eq!(attempt.is_passed(), right == 9, "{lesson}");
             assert_eq!(score(find(lesson).unwrap(), &attempt.sheet), Some(right), "{lesson}");
         }
+    }
+
+    #[test]
+    fn a_choice_can_be_changed_and_counts_only_once_it_is_checked() {
+        let (practice, open) = (find("paxos").unwrap(), resume("paxos", Saved::default(), 1));
+        let question = Question::new(practice, open.round.turn().unwrap().moment, Lang::En);
+        let after = |presses: &[Press]| {
+            presses.iter().fold(open.clone(), |it, press| it.after(practice, *press, Some(&question)).unwrap())
+        };
+        assert_eq!(after(&[Press::Forward]), open);
+        assert_eq!(after(&[Press::Option(0), Press::Option(1)]).sheet, open.sheet);
+        let checked = after(&[Press::Option(0), Press::Option(1), Press::Forward, Press::Option(0)]);
+        assert_eq!(checked.sheet.answers, [[question.prompt.options[1].id.clone()]]);
     }
 
     #[test]

@@ -9,7 +9,7 @@ use crate::questions::{Question, address_name, draw, is_same_case};
 use crate::quizzes::is_right;
 use crate::ui::model::route::PRACTICE;
 use kit::joined;
-use practice::{Moment, Practice};
+use practice::{Choice, Moment, Practice, Prompt};
 
 pub const QUESTIONS: usize = 6;
 
@@ -59,13 +59,17 @@ impl Request {
 
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub enum Press {
-    /// Answers with the option at this index, or ticks it if several are right.
+    /// Chooses the option at this index. That answers the question, unless it [needs a check](Round::needs_check).
     Option(usize),
-    /// A digit key. It selects by value if the options are numbers, and otherwise by position.
-    Digit(u8),
-    /// Marks the open question with whatever is ticked, or else goes to the next.
+    /// Marks the open question with whatever is chosen, or else goes to the next.
     Forward,
     Back,
+}
+
+/// The digit key of an option: its value if some options are digits, and otherwise its place.
+pub fn option_digit(prompt: &Prompt, index: usize) -> Option<usize> {
+    let digit = |option: &Choice| option.text.parse().ok().filter(|value| *value <= 9);
+    if prompt.options.iter().any(|it| digit(it).is_some()) { digit(&prompt.options[index]) } else { Some(index + 1) }
 }
 
 /// One question of a round.
@@ -103,6 +107,7 @@ pub struct Round {
     turns: Vec<Turn>,
     /// The index of the turn that is shown. The summary comes after the last.
     shown: usize,
+    is_graded: bool,
 }
 
 impl Round {
@@ -127,7 +132,7 @@ impl Round {
         }
     }
 
-    /// A round whose first questions were answered with the options of these ids. It shows what follows them.
+    /// A quiz's round, whose first questions were answered with the options of these ids. It shows what follows them.
     pub fn answered(practice: &'static Practice, moments: &[Moment], answers: &[Vec<String>]) -> Self {
         let mut turns = Vec::from_iter(moments.iter().map(|&moment| Turn { moment, chosen: 0, is_right: None }));
         for (turn, ids) in turns.iter_mut().zip(answers) {
@@ -136,7 +141,7 @@ impl Round {
             turn.chosen = options.map(|(index, it)| u8::from(ids.contains(&it.id)) << index).sum();
             turn.is_right = Some(is_right(&question.answer, ids));
         }
-        Self { turns, shown: answers.len() }
+        Self { turns, shown: answers.len(), is_graded: true }
     }
 
     /// This round, showing its first question.
@@ -157,7 +162,7 @@ impl Round {
         let (easy, hard): (Vec<_>, Vec<_>) =
             moments.into_iter().partition(|it| it.case * 2 < practice.kinds[it.kind].cases.len());
         let turns = easy.into_iter().chain(hard).map(|moment| Turn { moment, chosen: 0, is_right: None });
-        Self { turns: turns.collect(), shown: 0 }
+        Self { turns: turns.collect(), shown: 0, is_graded: false }
     }
 
     pub fn turns(&self) -> &[Turn] {
@@ -173,27 +178,24 @@ impl Round {
         self.turns.get(self.shown).copied()
     }
 
+    /// Whether choosing an option leaves the question open until *Check* is pressed.
+    pub fn needs_check(&self, question: &Question) -> bool {
+        self.is_graded || question.prompt.is_choose_all
+    }
+
     /// Applies a press to the shown turn, whose question is `question`. An answer cannot be changed.
     pub fn press(&mut self, press: Press, question: Option<&Question>) {
+        let needs_check = question.is_some_and(|it| self.needs_check(it));
         let open = self.turns.get_mut(self.shown).filter(|it| it.is_right.is_none());
         match (press, open.zip(question)) {
             (Press::Option(index), Some((turn, question))) if index < question.prompt.options.len() => {
-                turn.chosen ^= 1 << index;
-                if !question.prompt.is_choose_all {
+                turn.chosen = if question.prompt.is_choose_all { turn.chosen ^ 1 << index } else { 1 << index };
+                if !needs_check {
                     turn.mark(question);
                 }
             }
-            (Press::Digit(digit), Some((_, question))) => {
-                let options = &question.prompt.options;
-                let index = match options.iter().any(|it| it.text.parse::<u64>().is_ok()) {
-                    true => options.iter().position(|it| it.text.parse() == Ok(digit)),
-                    false => usize::from(digit).checked_sub(1),
-                };
-                if let Some(index) = index {
-                    self.press(Press::Option(index), Some(question));
-                }
-            }
-            (Press::Option(_) | Press::Digit(_), _) => {}
+            (Press::Option(_), _) => {}
+            (Press::Forward, Some((turn, _))) if self.is_graded && turn.is_blank() => {}
             (Press::Forward, Some((turn, question))) => turn.mark(question),
             (Press::Forward, None) => self.shown = self.turns.len().min(self.shown + 1),
             (Press::Back, _) => self.shown = self.shown.saturating_sub(1),
@@ -234,7 +236,8 @@ impl Round {
             let moment = *pool.iter().find(|it| address_name(practice, it) == name)?;
             Some(Turn { moment, chosen: chosen.parse().ok()?, is_right: result.parse().ok() })
         };
-        let round = Self { turns: turns.split(' ').map(turn).collect::<Option<_>>()?, shown: shown.parse().ok()? };
+        let turns = turns.split(' ').map(turn).collect::<Option<_>>()?;
+        let round = Self { turns, shown: shown.parse().ok()?, is_graded: false };
         let is_in_order = round.turns.get(..round.shown)?.iter().all(|it| it.is_right.is_some());
         (round.turns.len() == QUESTIONS && is_in_order).then_some(round)
     }

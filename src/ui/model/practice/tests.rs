@@ -1,7 +1,7 @@
 //! Rounds, and what the pictures reveal.
 
 use super::picture::Picture;
-use super::round::{Press, QUESTIONS, Request, Round};
+use super::round::{Press, QUESTIONS, Request, Round, option_digit};
 use super::variant_that_chooses;
 use crate::i18n::Lang::{self, En};
 use crate::lessons::practice::{IDS, find};
@@ -152,9 +152,9 @@ fn no_node_of_any_lesson_sees_a_fault_that_has_not_reached_it() {
 
 #[test]
 fn a_digit_key_names_a_number_by_its_value_and_other_options_by_their_place() {
-    for (kind, index) in [("kept", 2), ("vote", 1)] {
-        let mut round = Round::open(raft(), request(kind).unwrap(), None, 1);
-        round.press(Press::Digit(2), Some(&Question::new(raft(), round.turn().unwrap().moment, En)));
-        assert!(round.turn().unwrap().has_chosen(index), "{kind}");
+    for (kind, digit) in [("kept", 1), ("vote", 2)] {
+        let round = Round::open(raft(), request(kind).unwrap(), None, 1);
+        let question = Question::new(raft(), round.turn().unwrap().moment, En);
+        assert_eq!(option_digit(&question.prompt, 1), Some(digit), "{kind}");
     }
 }
