@@ -2,13 +2,14 @@
 
 use super::item::Item;
 use super::{Exam, GUIDE, Row};
-use crate::i18n::{Lang, say};
+use crate::i18n::{Lang, Text, say};
 use crate::lessons::Section;
 use crate::questions::Question;
 use crate::session::About;
 use practice::{Moment, Practice};
 use std::cell::OnceCell;
 
+static FIXED: Text = Text::new("Fixed questions from the teacher guide", "教师指南中的固定题目");
 const IS_CHECKED: &str = "the catalog has checked the exam";
 
 #[derive(Default)]
@@ -20,6 +21,8 @@ pub struct Catalog {
 pub struct Pool {
     pub about: &'static About,
     pub kind: &'static str,
+    /// The kind's title.
+    pub title: &'static Text,
     pub entries: Vec<Entry>,
 }
 
@@ -93,7 +96,7 @@ impl Catalog {
             let entry = |it: &Moment| Entry::new(it.number.to_string(), it.case, Source::Moment(practice, *it));
             for (index, kind) in practice.kinds.iter().enumerate() {
                 let entries = moments.iter().filter(|it| it.kind == index).map(entry).collect();
-                self.pools.push(Pool { about, kind: kind.id, entries });
+                self.pools.push(Pool { about, kind: kind.id, title: kind.title, entries });
             }
         }
         // On the page, a section may also be there as a title without its text.
@@ -103,7 +106,7 @@ impl Catalog {
             .filter_map(|it| Some((it.0.strip_prefix("quiz.")?, [it, chinese.clone().find(|other| other.0 == it.0)?])));
         let entries =
             fixed.enumerate().map(|(case, (name, both))| Entry::new(name.to_owned(), case, Source::Guide(both)));
-        self.pools.push(Pool { about, kind: GUIDE, entries: entries.collect() });
+        self.pools.push(Pool { about, kind: GUIDE, title: &FIXED, entries: entries.collect() });
         self.pools.retain(|pool| !pool.entries.is_empty());
     }
 
@@ -134,7 +137,7 @@ impl Catalog {
                         "试卷的链接已损坏：{id} 与 A 卷中对应的题目不属于同一情形。"
                     ));
                 }
-                if exam.rows[..index].iter().any(|other| pool.has(other) && other.names[version] == *name) {
+                if exam.rows[..index].iter().any(|other| pool.has(other) && other.names.get(version) == Some(name)) {
                     return Err(say!(
                         lang,
                         "The exam’s link is damaged: one version has {id} twice.",

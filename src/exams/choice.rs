@@ -8,20 +8,18 @@ use super::{Catalog, Exam, GUIDE, Row};
 use crate::sim::Random;
 
 impl Exam {
-    /// Sets the number of versions. Existing ones keep their questions, except for repeats that can now be avoided.
+    /// Sets the number of versions. None that the exam has, or has had, is drawn again.
     pub fn set_versions(&mut self, versions: usize, catalog: &Catalog, random: &mut Random) {
         self.versions = versions;
-        self.rows.iter_mut().for_each(|row| row.names.truncate(versions));
         for index in 0..self.rows.len() {
             let pool = catalog.pool(&self.rows[index]);
             self.fill(index, pool, case_of(&self.rows[index], pool), random);
         }
-        catalog.pools.iter().for_each(|pool| self.replace_repeats(pool));
     }
 
     /// Whether a row has a question that another version has too. The guide's fixed questions do not count.
     pub fn repeats(&self, row: &Row, catalog: &Catalog) -> bool {
-        row.kind != GUIDE && row.names.iter().any(|name| self.use_count(catalog.pool(row), name) > 1)
+        row.kind != GUIDE && row.names[..self.versions].iter().any(|name| self.use_count(catalog.pool(row), name) > 1)
     }
 
     fn rows_of(&self, pool: &Pool) -> impl Iterator<Item = &Row> {
@@ -29,7 +27,7 @@ impl Exam {
     }
 
     fn use_count(&self, pool: &Pool, name: &str) -> usize {
-        self.rows_of(pool).flat_map(|row| &row.names).filter(|it| *it == name).count()
+        self.rows_of(pool).flat_map(|row| row.names.iter().take(self.versions)).filter(|it| *it == name).count()
     }
 
     /// Gives a row the least used questions of a case, in the versions where it has none.
@@ -40,6 +38,15 @@ impl Exam {
             let name = free.min_by_key(|name| (self.use_count(pool, name), random.below(u64::MAX)));
             self.rows[index].names.push(name.expect("a case has no more rows than questions").clone());
         }
+    }
+}
+
+/// What only the page's editor does.
+#[cfg(any(test, target_arch = "wasm32"))]
+impl Exam {
+    /// A change of the questions changes every version, so spare ones have nothing left to keep.
+    fn drop_spare_versions(&mut self) {
+        self.rows.iter_mut().for_each(|row| row.names.truncate(self.versions));
     }
 
     /// Replaces repeated questions with unused ones of the same case, starting with the last version.
@@ -56,11 +63,7 @@ impl Exam {
             }
         }
     }
-}
 
-/// What only the page's editor does.
-#[cfg(any(test, target_arch = "wasm32"))]
-impl Exam {
     pub fn count(&self, pool: &Pool) -> usize {
         self.rows_of(pool).count()
     }
@@ -72,6 +75,7 @@ impl Exam {
 
     /// Removes a pool's last questions, or adds some of its least used cases, up to [`Self::count_max`].
     pub fn set_count(&mut self, pool: &Pool, count: usize, random: &mut Random) {
+        self.drop_spare_versions();
         let mut pool_rows = 0;
         self.rows.retain(|row| {
             pool_rows += usize::from(pool.has(row));
@@ -93,6 +97,7 @@ impl Exam {
         // Prefer another case, then the one with the fewest rows, then the next after the old one.
         let next = self.open_cases(pool).min_by_key(|&(case, rows)| (case == old_case, rows, case < old_case));
         let Some((case, _)) = next else { return };
+        self.drop_spare_versions();
         // The old row stays meanwhile, so that no version gets the same question again.
         self.rows.push(Row { names: Vec::new(), ..self.rows[index].clone() });
         self.fill(self.rows.len() - 1, pool, case, random);

@@ -6,9 +6,8 @@ use crate::questions::{Question, address_name};
 use html_escape::encode_text;
 
 pub struct Item {
-    /// A line of plain text, for the editor.
-    #[cfg(target_arch = "wasm32")]
-    pub summary: String,
+    /// The title of its case, or of the fixed question, as plain text.
+    pub title: &'static str,
     /// All that stands above the options.
     pub stem: String,
     /// Each option's HTML, and whether it is right.
@@ -23,7 +22,6 @@ pub struct Item {
 
 /// The step of a recorded run that a question is about. Its texts are not HTML.
 pub struct Origin {
-    pub case_title: &'static str,
     /// See [`address_name`].
     pub address_name: String,
     pub moment: practice::Moment,
@@ -35,18 +33,13 @@ impl Item {
         let lead = kit::joined(question.identity().into_iter().chain([prompt.situation.clone()]), lang.pick(" ", ""));
         let option = |it: &practice::Choice| (encode_text(&it.text).into_owned(), question.answer.has(&it.id));
         Self {
-            #[cfg(target_arch = "wasm32")]
-            summary: summary(question),
+            title: question.kind().cases[moment.case].title(*lang),
             stem: heading(&lead) + &tables::given(question) + &paragraph(&question.task()),
             options: prompt.options.iter().map(option).collect(),
             is_choose_all: prompt.is_choose_all,
             is_ordered: prompt.is_ordered,
             reason: paragraph(&question.explanation.reason),
-            origin: Some(Origin {
-                case_title: question.kind().cases[moment.case].title(*lang),
-                address_name: address_name(question.practice, moment),
-                moment: *moment,
-            }),
+            origin: Some(Origin { address_name: address_name(question.practice, moment), moment: *moment }),
         }
     }
 
@@ -59,8 +52,7 @@ impl Item {
         let right: usize = number.trim_end_matches(['.', '。']).parse().ok()?;
         let options = list.split("</li>").filter_map(|it| it.trim().strip_prefix("<li>"));
         Some(Self {
-            #[cfg(target_arch = "wasm32")]
-            summary: (*title).to_owned(),
+            title,
             stem: heading(title) + stem.trim(),
             options: (1..).zip(options).map(|(number, text)| (text.to_owned(), right == number)).collect(),
             is_choose_all: false,
@@ -70,13 +62,6 @@ impl Item {
             origin: None,
         })
     }
-}
-
-/// The situation and the question, without the assumptions between them.
-#[cfg(target_arch = "wasm32")]
-fn summary(Question { prompt, lang, .. }: &Question) -> String {
-    let asked = prompt.question.rsplit(lang.pick(". ", "。")).find(|it| !it.is_empty());
-    [prompt.situation.as_str(), asked.unwrap_or_default()].join(lang.pick(" ", ""))
 }
 
 fn heading(text: &str) -> String {

@@ -6,24 +6,31 @@ use crate::i18n::{Lang, say};
 
 /// What stands between the site's address and the query.
 pub const ADDRESS: &str = "#/teach/exam?";
-const FORMAT: u32 = 1;
+const FORMAT: u32 = 2;
 
 impl Exam {
     /// `v=` comes last, so that a link that was cut off is not taken for a shorter exam.
     #[cfg(any(test, target_arch = "wasm32"))]
     pub fn query(&self) -> String {
+        let has_spare_versions =
+            self.rows.iter().any(|row| row.kind != super::GUIDE && row.names.len() > self.versions);
         let rows = Vec::from_iter(self.rows.iter().map(|Row { lesson, kind, names }| {
-            let written = if names.iter().all(|it| *it == names[0]) { &names[..1] } else { &names[..] };
+            let written = if !has_spare_versions && names.iter().all(|it| *it == names[0]) || kind == super::GUIDE {
+                &names[..1]
+            } else {
+                &names[..]
+            };
             format!("{lesson}.{kind}.{}", written.join("."))
         }));
         let title = crate::homework::query::encoded(&self.title);
-        format!("title={title}&in={}&versions={}&q={}&v={FORMAT}", self.lang.tag(), self.versions, rows.join(","))
+        let format = if has_spare_versions { FORMAT } else { 1 };
+        format!("title={title}&in={}&versions={}&q={}&v={format}", self.lang.tag(), self.versions, rows.join(","))
     }
 
     /// The error is a sentence in `lang`. Whether the questions exist is for [`super::Catalog::check`] to say.
     pub fn read(query: &str, lang: Lang) -> Result<Self, String> {
         match value(query, "v").and_then(|it| unstuck(it).parse().ok()) {
-            Some(FORMAT) => Self::parse(query).map_err(|key| {
+            Some(format @ 1..=FORMAT) => Self::parse(query, format).map_err(|key| {
                 say!(
                     lang,
                     "The exam’s link is damaged at “{key}=”. Copy it again.",
@@ -40,13 +47,16 @@ impl Exam {
     }
 
     /// The error is the key of the damaged value.
-    fn parse(query: &str) -> Result<Self, &'static str> {
+    fn parse(query: &str, format: u32) -> Result<Self, &'static str> {
         let text = |key| decoded(value(query, key).unwrap_or_default()).ok_or(key);
         let mut exam = Self::new(Lang::from_tag(&text("in")?).ok_or("in")?);
         exam.set_title(&Some(text("title")?).filter(|it| it.chars().count() <= TITLE_CHARS_MAX).ok_or("title")?);
         exam.versions =
             text("versions")?.parse().ok().filter(|it| (1..=VERSIONS_MAX).contains(it)).ok_or("versions")?;
-        let rows: Option<Vec<Row>> = text("q")?.split_terminator(',').map(|it| parse_row(it, exam.versions)).collect();
+        let list = text("q")?;
+        let most = list.split(',').map(|row| row.split('.').skip(2).count()).max().unwrap_or(0);
+        let with_spare = if format == 1 { exam.versions } else { most.clamp(exam.versions, VERSIONS_MAX) };
+        let rows: Option<Vec<Row>> = list.split_terminator(',').map(|it| parse_row(it, with_spare)).collect();
         exam.rows = rows.filter(|rows| rows.len() <= QUESTIONS_MAX).ok_or("q")?;
         Ok(exam)
     }

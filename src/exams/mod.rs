@@ -19,12 +19,14 @@ mod tests;
 use crate::i18n::Lang;
 pub use catalog::Catalog;
 pub use link::ADDRESS;
+use xxhash_rust::xxh64::xxh64;
 
 /// Versions are named A to Z.
 pub const VERSIONS_MAX: usize = 26;
 /// How many questions a link takes. With all versions, it then stays below 8,000 characters.
 pub const QUESTIONS_MAX: usize = 50;
 pub const TITLE_CHARS_MAX: usize = 80;
+const CODE_CHARS: usize = 4;
 /// The kind of the fixed questions in a lesson's guide.
 pub const GUIDE: &str = "guide";
 
@@ -43,7 +45,8 @@ pub struct Exam {
 pub struct Row {
     pub lesson: String,
     pub kind: String,
-    /// For each version, a moment's number or a fixed question's id. All are of one case.
+    /// For each version, a moment's number or a fixed question's id. All are of one case. Those beyond
+    /// [`Exam::versions`] are *spare*: they belong to versions that were left out, and may be asked for again.
     pub names: Vec<String>,
 }
 
@@ -63,6 +66,18 @@ impl Exam {
         let mut lessons = Vec::new();
         self.rows.iter().for_each(|row| kit::add_once(&mut lessons, row.lesson.as_str()));
         lessons
+    }
+
+    /// A short code that a version and its key bear. It changes only with that version's questions.
+    pub fn code(&self, version: usize) -> String {
+        // No two of these look alike.
+        const SIGNS: &[u8] = b"2346789ACDEFGHJKMNPRTUVWXY";
+        let id = |row: &Row| format!("{}/{}/{} ", row.lesson, row.kind, row.names[version]);
+        let hash = xxh64(
+            String::from_iter(self.order(version).into_iter().map(|index| id(&self.rows[index]))).as_bytes(),
+            version as u64,
+        );
+        (0..CODE_CHARS).map(|place| char::from(SIGNS[(hash >> (12 * place) & 0xfff) as usize % SIGNS.len()])).collect()
     }
 
     /// The order in which a version prints the rows. Each lesson's rows are rotated by the version, because questions

@@ -28,9 +28,9 @@ pub fn questions<'a>(exam: &Exam, catalog: &'a Catalog, scope: Scope) -> Vec<(&'
     for lesson in exam.lessons() {
         for pool in catalog.pools.iter().filter(|pool| pool.about.id == lesson) {
             let is_taken = |entry: &&Entry| {
-                exam.rows
-                    .iter()
-                    .any(|row| pool.has(row) && (scope == Scope::WholePools || row.names.contains(&entry.name)))
+                exam.rows.iter().any(|row| {
+                    pool.has(row) && (scope == Scope::WholePools || row.names[..exam.versions].contains(&entry.name))
+                })
             };
             let mut entries = Vec::from_iter(pool.entries.iter().filter(is_taken));
             entries.sort_by_key(|entry| entry.case);
@@ -60,8 +60,9 @@ pub fn file(exam: &Exam, catalog: &Catalog, scope: Scope) -> String {
 fn category(exam: &Exam, pool: &Pool, item: &Item) -> String {
     // The prefix also keeps a title such as `top` from having a meaning.
     let root = format!("Netsplit {}", exam.title.trim());
-    let case = item.origin.as_ref().map(|it| it.case_title);
-    let names = ["top", root.trim_end(), pool.about.title.get(exam.lang), pool.kind].into_iter().chain(case);
+    let case = item.origin.as_ref().map(|_| item.title);
+    let names =
+        ["top", root.trim_end(), pool.about.title.get(exam.lang), pool.title.get(exam.lang)].into_iter().chain(case);
     kit::joined(names.map(category_name), "/")
 }
 

@@ -80,8 +80,8 @@ impl Paper<'_> {
     pub fn head(&self, version: usize) -> String {
         let lang = self.exam.lang;
         let name = match self.exam.versions {
-            1 => String::new(),
-            _ => say!(lang, "Version {}", "{} 卷", version_letter(version)),
+            1 => self.exam.code(version),
+            _ => say!(lang, "Version {} · {}", "{} 卷 · {}", version_letter(version), self.exam.code(version)),
         };
         let below = match self.part {
             Part::Questions => format!(
@@ -116,7 +116,7 @@ impl Paper<'_> {
         let options = format!("<ul class=\"{class}\">{}</ul>", String::from_iter(options));
         let body = match self.part {
             Part::Questions => item.stem.clone() + &options,
-            Part::Key => options + &item.reason + &self.source(&row.lesson, item.origin.as_ref()),
+            Part::Key => options + &item.reason + &self.source(&row.lesson, item),
         };
         let lesson = encode_text(self.catalog.pool(row).about.title.get(self.exam.lang));
         format!(
@@ -127,7 +127,7 @@ impl Paper<'_> {
 
     /// The key's links to where a question comes from. Only the question's short address is printed in full, since a
     /// run's link is too long to type.
-    fn source(&self, lesson: &str, origin: Option<&Origin>) -> String {
+    fn source(&self, lesson: &str, item: &Item) -> String {
         let (lang, site) = (self.exam.lang, self.site);
         let link = |to: &str, text: &str| {
             format!("<a href=\"{}\">{}</a>", encode_double_quoted_attribute(to), encode_text(text))
@@ -135,8 +135,8 @@ impl Paper<'_> {
         let written_out = |to: String| link(&to, &to);
         let run = |run: &str, text: &str| link(&format!("{site}#/lesson/{lesson}?run={run}"), text);
         let mut parts = Vec::new();
-        if let Some(Origin { case_title, address_name, moment }) = origin {
-            parts.push(encode_text(case_title).into_owned());
+        if let Some(Origin { address_name, moment }) = &item.origin {
+            parts.push(encode_text(item.title).into_owned());
             parts.push(written_out(format!("{site}#/lesson/{lesson}?practice={address_name}")));
             parts.push(run(moment.link, lang.pick("The run", "这次运行")));
             parts.extend(

@@ -1,5 +1,7 @@
 //! The lessons that have practice. The questions of each are a chunk of their own.
 
+#[cfg(target_arch = "wasm32")]
+use crate::i18n::{Lang, Text};
 use practice::Practice;
 
 /// The id of each kind of question, with its number of questions. `pools` has a line for each question, which begins
@@ -13,6 +15,18 @@ const fn count<const KINDS: usize>(practice: &Practice) -> [(&'static str, u32);
         kind += 1;
     }
     sizes
+}
+
+/// The title of each kind. A static of these alone keeps the kinds' code out of the page for teachers.
+#[cfg(target_arch = "wasm32")]
+const fn titles<const KINDS: usize>(practice: &Practice) -> [&'static Text; KINDS] {
+    let mut titles = [practice.kinds[0].title; KINDS];
+    let mut kind = 0;
+    while kind < KINDS {
+        titles[kind] = practice.kinds[kind].title;
+        kind += 1;
+    }
+    titles
 }
 
 const fn lines_with_first_word(mut text: &[u8], word: &[u8]) -> u32 {
@@ -44,6 +58,14 @@ macro_rules! practice {
         pub fn pool_sizes(lesson: &str) -> &'static [(&'static str, u32)] {
             static SIZES: &[&[(&str, u32)]] = &[$(&count::<{ $lesson::PRACTICE.kinds.len() }>(&$lesson::PRACTICE),)*];
             IDS.iter().position(|id| *id == lesson).map_or(&[], |index| SIZES[index])
+        }
+
+        /// The title of one of a lesson's kinds, or else its id.
+        #[cfg(target_arch = "wasm32")]
+        pub fn kind_title(lesson: &str, kind: &'static str, lang: Lang) -> &'static str {
+            static TITLES: &[&[&Text]] = &[$(&titles::<{ $lesson::PRACTICE.kinds.len() }>(&$lesson::PRACTICE),)*];
+            let places = IDS.iter().position(|id| *id == lesson).zip(pool_sizes(lesson).iter().position(|it| it.0 == kind));
+            places.map_or(kind, |(lesson, kind)| TITLES[lesson][kind].get(lang))
         }
 
         /// A lesson's practice.

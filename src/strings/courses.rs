@@ -55,8 +55,9 @@ super::tables! {
     one_moment: "1 moment", "1 个场景";
     moments: "{0} moments", "{0} 个场景";
     your_story: "your story “{0}”", "你的故事“{0}”";
-    own_seeds: "own seeds", "各自的种子";
+    own_seeds: "each student's work differs", "每名学生的内容各不相同";
     version: "{0} (version {1})", "{0}（版本 {1}）";
+    numbered: "{0} ({1})", "{0}（{1}）";
     draft: "Draft", "草稿";
     draft_changed: "Draft · changed {0}", "草稿 · {0}修改";
     changed: "Changed {0}", "{0}修改";
@@ -75,6 +76,11 @@ super::tables! {
     new_name: "New name", "新名称";
     cancel: "Cancel", "取消";
     added: "“{0}” was added.", "已加入“{0}”。";
+    added_with_new_seeds: "“{0}” was added. It has new seeds, so students must pass it anew.", "已加入“{0}”。它使用新的种子，所以学生需要重新完成。";
+    added_with_old_programs: "“{0}” was added. It has new seeds, so students must pass its tasks anew. Programs that passed the original would count again.",
+        "已加入“{0}”。它使用新的种子，所以学生需要重新完成任务。但在原课程中通过的程序仍会得分。";
+    added_with_old_passes: "“{0}” was added. Hand-ins for the original would count for it too. To ask for new work, edit it and give each student their own seeds.",
+        "已加入“{0}”。为原课程提交的作业在这里也会得分。如果要求学生重做，请编辑它，并给每名学生各自的种子。";
     brought_back: "It is back in the list.", "已恢复到列表中。";
     erased: "It was deleted for good.", "已彻底删除。";
     full: "This browser keeps at most {0} courses, as many exams and as many briefs. Save the file under “My courses”, and delete some there.",
@@ -85,6 +91,11 @@ super::tables! {
     changed_elsewhere: "This was changed or deleted in the meantime. Try again.", "这一项刚刚被修改或删除了，请重试。";
 
     // The editor
+    edit_quiz: "Your quiz", "你的测验";
+    accepts_earlier: "Passes of the version that you handed out still count", "学生在已发出的版本中取得的成绩仍然有效";
+    accepts_earlier_note: "Grade everybody with this new link, whichever version they passed.", "无论学生完成的是哪个版本，都请用这个新链接批改。";
+    accepts_shared_seeds: "That version had no own seeds, so a copied link still earns its point.", "那个版本没有各自的种子，所以抄来的链接仍会得分。";
+    refuses_earlier_note: "Students who passed that version must pass again.", "已通过那个版本的学生需要重做。";
     kept_as_draft: "This course is saved under “My courses” as a draft. Once you copy or open its link, or download its package, that version is kept for grading.",
         "这门课程已作为草稿保存在“我的课程”中。复制或打开链接、下载课件包之后，该版本会保留下来，供批改使用。";
     kept_as_final: "This version is saved under “My courses”, for grading. A further change begins a new draft, with a new link.",

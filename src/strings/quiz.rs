@@ -15,6 +15,8 @@ super::tables! {
     passed: "You have passed. Hand the quiz in from the course’s page, or your teacher will not get it.", "你已通过测验。请到课程页面提交，否则老师收不到。";
     passed_in_lms: "You have passed, and earned the point.", "你已通过测验，得到了这一分。";
     failed: "You need nine right answers. The next attempt has other questions.", "需要答对九道题。下一次作答会换一批题目。";
+    best_failure: "Your best attempt has {0} of 10 right. It earns no point, but you can hand it in to show your teacher that you tried.",
+        "你最好的一次作答是 10 题答对 {0} 题。它不得分，但可以提交，让老师知道你做过。";
     cannot_pass: "You can no longer pass this attempt. You can try again after its last question.", "这次作答已无法通过。答完最后一题后可以重做。";
     again: "Try again", "再做一次";
     moved_on: "This quiz has changed in another tab, so your last press did not count.", "这个测验在另一个标签页中有了变化，所以你刚才的操作没有生效。";

@@ -73,11 +73,12 @@ export class Ledger {
   /**
    * Reads the LMS, and merges the browser's copy.
    * @param {Lms} lms
-   * @param {{ query: string, plainQuery?: string, tasks: string[] }} course `plainQuery` has the teacher's words unpacked.
+   * @param {{ query: string, plainQuery?: string, tasks: string[], earlierTasks?: Record<string, string> }} course `plainQuery`
+   *   has the teacher's words unpacked. `earlierTasks` maps the quizzes of an earlier package to those that replace them.
    * @param {() => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>} storage It throws where the browser forbids storage.
    * @param {string} path Where the LMS serves the package.
    */
-  constructor(lms, { query, plainQuery = query, tasks }, storage, path = '') {
+  constructor(lms, { query, plainQuery = query, tasks, earlierTasks = {} }, storage, path = '') {
     // What follows this in Moodle counts the uploads.
     const [activity, revision] = path.split('/mod_scorm/');
     this.#activity = activity && hashed(activity);
@@ -90,6 +91,9 @@ export class Ledger {
     for (const earlier of [plainQuery, plainQuery.replace(/\bdo=[^&]*&/, '')]) this.#migrate(prefixOf(earlier));
     const text = lms.get('cmi.suspend_data');
     this.solved = resumed(text);
+    for (const [earlier, task] of Object.entries(earlierTasks)) {
+      if (this.solved.has(earlier) && !this.solved.has(task)) this.solved.set(task, '');
+    }
     const [, hash, base, free] = LAYOUT.exec(text) ?? [];
     const isLaidOut = hash === hashed(tasks.join());
     // Without a layout the runs were appended. Moodle's count leaves out those that were lost, so any may lie behind it.

@@ -79,7 +79,7 @@ const UPWARD: [(&str, &str); 3] = [
 ];
 
 /// The folders and top files of the crate `homework`. Each may name the earlier ones.
-const IN_HOMEWORK: [&str; 17] = [
+const IN_HOMEWORK: [&str; 18] = [
     "syntax",
     "progress",
     "query",
@@ -89,6 +89,7 @@ const IN_HOMEWORK: [&str; 17] = [
     "scorm",
     "file",
     "course",
+    "earlier",
     "hand_in",
     "intake",
     "identity",

@@ -20,6 +20,8 @@
 pub mod briefs;
 mod compat;
 pub mod course;
+#[doc(hidden)]
+pub mod earlier;
 pub mod file;
 pub mod gradebook;
 mod hand_in;

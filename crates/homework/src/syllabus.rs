@@ -4,11 +4,13 @@
 //! `own=KEY` gives each student their own seeds, and `hide=1` hides the solutions. `py=election,raft` lists the
 //! assignments to program, `b=` the briefs, `my=` the teacher's own stories, and `do=` the instructions.
 //! `quiz=` lists the quizzes. A lesson with a quiz may have no story, which is written `s=raft:-`.
+//! An edited course may also have [`Earlier`]'s keys.
 //! In a long address, `words=` has the instructions and each brief's title and story instead, compressed.
 //! They all stand before the course's own query, whose version comes last.
 
 use crate::briefs::{self, SetBrief, Wording};
 use crate::course::{Chosen, Course, NONE, Trouble, VERSION};
+use crate::earlier::Earlier;
 use crate::marks::Rules;
 use crate::query::{decoded, encoded, pack, plain_or_packed, unpack, value};
 use crate::quiz::{self, Quiz};
@@ -21,9 +23,10 @@ use workshop::{ID, LISTED};
 /// The longest instructions, in characters.
 pub const INSTRUCTIONS_CHARS_MAX: usize = 500;
 
-/// Releases before 0.1.7 would ignore a quiz and give wrong totals, so a course with one has a version that they refuse.
-const fn version(has_quiz: bool) -> &'static str {
-    if has_quiz { "2" } else { VERSION }
+/// The version of a query's format. A release that ignored a quiz or earlier passes would give wrong totals, so a course
+/// with either has a version that it refuses.
+fn version(query: &str) -> &'static str {
+    if Earlier::is_in(query) { "3" } else { value(query, "quiz").map_or(VERSION, |_| "2") }
 }
 
 /// Gives a lesson by its name.
@@ -54,6 +57,9 @@ pub struct Syllabus {
     /// At most one quiz for each lesson. A quiz counts only while the course has its lesson.
     #[doc(hidden)]
     pub quizzes: Vec<Quiz>,
+    /// See [`Self::accepting`].
+    #[doc(hidden)]
+    pub earlier: Earlier,
 }
 
 impl Syllabus {
@@ -63,11 +69,11 @@ impl Syllabus {
             None => Some(Vec::new()),
             Some(list) => read_assignments(list),
         };
-        let version = version(value(query, "quiz").is_some());
+        let version = version(query);
         let course = match value(query, "l") {
             // `Course::read` refuses an empty list of lessons, so it gets a placeholder.
             None if value(query, "py").is_some() => {
-                Course { lessons: Vec::new(), ..Course::read(&format!("l={ID}&{query}"))? }
+                Course { lessons: Vec::new(), ..Course::read_as(&format!("l={ID}&{query}"), version)? }
             }
             _ => Course::read_as(query, version)?,
         };
@@ -85,6 +91,7 @@ impl Syllabus {
         let instructions = Self::instructions_of(query).ok_or(Trouble::Damaged)?;
         let syllabus = Self {
             quizzes: quiz::read_all(query).ok_or(Trouble::Damaged)?,
+            earlier: Earlier::read(query).ok_or(Trouble::Damaged)?,
             instructions,
             course,
             briefs,
@@ -127,6 +134,23 @@ impl Syllabus {
         }
         self.quizzes.retain(|it| it.lesson != quiz.lesson);
         self.quizzes.push(quiz);
+    }
+
+    /// This edit of the course that was `sent`, in which the passes of that version and of those before it count.
+    #[doc(hidden)]
+    pub fn accepting(mut self, sent: &Self) -> Self {
+        let is_replaced = |quiz: &&Quiz| self.quiz_of(&quiz.lesson).is_some_and(|now| now != *quiz);
+        let quizzes = sent.earlier.quizzes.iter().chain(&sent.quizzes).filter(is_replaced).cloned().collect();
+        let key = [&sent.key].into_iter().chain(&sent.earlier.key).find(|key| **key != self.key).cloned();
+        self.earlier = Earlier { quizzes, key };
+        self
+    }
+
+    /// The task ids of a lesson's quiz: the present one, and then the earlier ones whose passes count for it.
+    #[doc(hidden)]
+    pub fn quiz_tasks(&self, lesson: &str) -> Vec<String> {
+        let Some(quiz) = self.quiz_of(lesson) else { return Vec::new() };
+        [quiz].into_iter().chain(self.earlier.quizzes.iter().filter(|it| it.lesson == lesson)).map(Quiz::task).collect()
     }
 
     /// The instructions alone; `None` if they are damaged.
@@ -212,15 +236,20 @@ impl Syllabus {
             (!self.own_stories.is_empty()).then(|| format!("my={}&", self.own_stories.join(","))),
             (!self.instructions.trim().is_empty()).then(|| format!("do={}&", encoded(self.instructions.trim()))),
             (!quizzes.is_empty()).then(|| format!("quiz={}&", quizzes.join(";"))),
-            Some(self.course.query_as(version(!quizzes.is_empty()))),
+            Some(self.earlier.write()),
         ];
-        parts.into_iter().flatten().collect()
+        let start = String::from_iter(parts.into_iter().flatten());
+        let version = version(&start);
+        start + &self.course.query_as(version)
     }
 
     /// What earns a point in it. An empty course sets every task that was handed in.
     pub fn rules(&self, find: Find, checked: &[Checked]) -> Rules {
         let mut rules = Rules::default();
         rules.key.clone_from(&self.key);
+        rules.accepts_any_seed = self.earlier.has_shared_seeds();
+        let with_present = |quiz: &Quiz| Some((quiz.full_task(), self.quiz_of(&quiz.lesson)?.full_task()));
+        rules.earlier_tasks = self.earlier.quizzes.iter().filter_map(with_present).collect();
         for chosen in &self.course.lessons {
             let tasks = find(&chosen.lesson).map_or_else(Vec::new, |entry| (entry.tasks)());
             let tasks = tasks.into_iter().filter(|task| chosen.has_task(task));
@@ -424,6 +453,26 @@ mod tests {
         assert_eq!(course.rules(|_| None, &[]).tasks, [course.quizzes[0].full_task()]);
         course.course.lessons.pop();
         assert_eq!(course.query(), "l=retry&v=1");
+    }
+
+    #[test]
+    fn an_edit_remembers_what_it_has_replaced_in_an_address_that_a_reader_of_version_2_refuses() {
+        let mut sent = Syllabus::read("quiz=raft:a.20,b.20&l=raft&v=2").unwrap();
+        for (edited, earlier) in [
+            ("quiz=raft:a.20,b.20&l=raft&title=A&v=2", ""),
+            ("quiz=raft:a.20&l=raft&v=2", "was=raft:a.20,b.20&"),
+            ("own=k&quiz=raft:b.20&l=raft&v=2", "was=raft:a.20,b.20;raft:a.20&was-own=-&"),
+            ("own=k&quiz=raft:a.20&l=raft&v=2", "was=raft:a.20,b.20;raft:b.20&was-own=-&"),
+            ("py=raft&l=&v=1", "was-own=k&"),
+        ] {
+            sent = Syllabus::read(edited).unwrap().accepting(&sent);
+            let query = sent.query();
+            assert_eq!((&*sent.earlier.write(), query.ends_with("v=3")), (earlier, !earlier.is_empty()));
+            assert_eq!(Syllabus::read(&query.replace(':', "%3A")).as_ref(), Ok(&sent));
+        }
+        for damaged in ["was=raft", "was=raft:a.20;", "was-own=K"] {
+            assert_eq!(Syllabus::read(&format!("{damaged}&l=raft&v=3")), Err(Trouble::Damaged));
+        }
     }
 
     #[test]

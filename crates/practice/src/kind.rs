@@ -4,7 +4,7 @@
 //! node's point of view.
 
 use crate::{Field, Outcome, Prompt, View};
-use engine::i18n::Lang;
+use engine::i18n::{Lang, Text};
 use engine::sim::{Protocol, Slot};
 use serde::Serialize;
 
@@ -23,6 +23,8 @@ pub trait Kind: Serialize + Sized + 'static {
 
     /// Its name in ids and addresses, such as `vote`.
     const ID: &'static str;
+    /// What a teacher chooses it by, such as "Granting a vote".
+    const TITLE: &'static Text = &Text::new(Self::ID, Self::ID);
     /// What it asks for.
     const FORM: Form;
     /// The situations that it distinguishes, the plainest first.
@@ -165,6 +167,7 @@ impl Explanation {
 #[allow(missing_docs)]
 pub struct KindInfo {
     pub id: &'static str,
+    pub title: &'static Text,
     pub form: Form,
     pub cases: &'static [Case],
     pub section: &'static str,
@@ -177,6 +180,7 @@ impl KindInfo {
     pub const fn of<K: Kind>() -> Self {
         Self {
             id: K::ID,
+            title: K::TITLE,
             form: K::FORM,
             cases: K::CASES,
             section: K::SECTION,

@@ -10,7 +10,7 @@
 use crate::protocol::{Broadcast, Message, Note, Post};
 use crate::words::colour;
 use crate::{BroadcastLesson, OPENING};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::NodeId;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -111,6 +111,7 @@ impl GivenPost {
 impl Kind for Deliver {
     type P = Broadcast;
     const ID: &str = "deliver";
+    const TITLE: &Text = &Text::new("Showing or holding a post", "显示还是暂存帖子");
     const FORM: Form = Form::Do;
     const SECTION: &str = "explain.orders";
     const CASES: &[Case] = &[

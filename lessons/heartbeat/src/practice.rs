@@ -6,7 +6,7 @@
 use crate::protocol::{Heartbeat, LocalUs, Message, Node};
 use crate::view::{ALIVE, SUSPECTED};
 use crate::{HeartbeatLesson, OPENING};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{Micros, NodeId, Power};
 use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, Value, View, YES};
 use serde::Serialize;
@@ -48,6 +48,7 @@ struct Running {
 impl Kind for Running {
     type P = Heartbeat;
     const ID: &str = "running";
+    const TITLE: &Text = &Text::new("Knowing whether a node runs", "判断节点是否在运行");
     const FORM: Form = Form::Know;
     const SECTION: &str = "explain.freshness";
     const VARIATIONS: u8 = 2 * PERIODS.len() as u8;

@@ -8,7 +8,7 @@
 
 use crate::protocol::{self, Message, Quorums, Register};
 use crate::{OPENING, QuorumReplicationLesson, words};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use kit::scene::Tint;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -75,6 +75,7 @@ const ARRIVING_TINTS: [Tint; SIBLINGS_MAX] = [Tint(1), Tint(7)];
 impl Kind for Merge {
     type P = Quorums;
     const ID: &str = "merge";
+    const TITLE: &Text = &Text::new("Merging two copies", "合并两个副本");
     const FORM: Form = Form::Do;
     const SECTION: &str = "explain.merge";
     const CASES: &[Case] = &[

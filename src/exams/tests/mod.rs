@@ -52,7 +52,7 @@ fn a_damaged_link_is_refused_with_its_cause() {
         let error = open(&STORED.replace(from, to)).unwrap_err();
         assert!(error.contains(cause), "{to}: {error}");
     };
-    check("v=1", "v=2", "newer version");
+    check("v=1", "v=3", "newer version");
     check("versions=2", "versions=27", "versions=");
     check("versions=2", "versions=3", "q=");
     check("in=en", "in=fr", "in=");
@@ -76,7 +76,12 @@ fn after_any_edits_versions_share_their_cases_and_repeat_only_what_has_run_out()
     for _ in 0..200 {
         let (pool, number, before) = (pools[random.below(3) as usize], random.below(12) as usize, exam.clone());
         match random.below(3) {
-            0 => exam.set_versions(number + 1, &catalog, random),
+            0 => {
+                exam.set_versions(number + 1, &catalog, random);
+                assert!(exam.rows.iter().zip(&before.rows).all(|(now, then)| now.names.starts_with(&then.names)));
+                // The next change of each pool replaces the repeats that fewer versions make needless.
+                pools.iter().for_each(|pool| exam.set_count(pool, exam.count(pool), random));
+            }
             1 if number < exam.rows.len() => {
                 exam.replace(number, &catalog, random);
                 let pool = catalog.pool(&exam.rows[number]);
@@ -104,6 +109,24 @@ fn after_any_edits_versions_share_their_cases_and_repeat_only_what_has_run_out()
             assert_eq!(same_case.iter().any(|it| exam.repeats(it, &catalog)), wanted > available);
         }
     }
+}
+
+#[test]
+fn a_version_that_was_left_out_comes_back_with_its_questions_and_its_code() {
+    let (catalog, mut exam, random) = (Catalog::whole(), stored(), &mut Random::stream(1, 0));
+    exam.set_versions(3, &catalog, random);
+    let (key, codes) = (print(&exam, &catalog, Part::Key), [0, 1, 2].map(|version| exam.code(version)));
+    assert_eq!(codes[..2], [stored().code(0), stored().code(1)]);
+    for versions in [2, 1, 3] {
+        exam.set_versions(versions, &catalog, random);
+        exam = Exam::read(&exam.query(), Lang::En).unwrap();
+        assert!(print(&exam, &catalog, Part::Questions).contains(&codes[versions - 1]));
+    }
+    assert_eq!(print(&exam, &catalog, Part::Key), key);
+    assert!(codes.iter().all(|code| key.contains(code)));
+    exam.set_title("Another");
+    exam.rows[0].names[1] = "17".to_owned();
+    assert_eq!([0, 1, 2].map(|version| exam.code(version) == codes[version]), [true, false, true]);
 }
 
 #[test]

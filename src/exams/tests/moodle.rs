@@ -158,6 +158,6 @@ fn the_chosen_questions_come_once_below_a_title_that_stays_text() {
         let names = Vec::from_iter(bank.iter().map(|it| it.name.as_str()));
         assert_eq!(names, ["raft/vote/5", "raft/vote/9", "raft/guide/one-leader", "paxos/chosen/12"]);
         assert_eq!(bank[0].category[0], format!("Netsplit {expected}"));
-        assert_eq!(bank[0].category[2..], ["vote", "A candidate from an earlier term"]);
+        assert_eq!(bank[0].category[2..], ["Granting a vote", "A candidate from an earlier term"]);
     }
 }

@@ -28,7 +28,11 @@ pub fn key() -> Option<String> {
 
 /// The student ID that the reader entered for the current course.
 pub fn id() -> Option<String> {
-    storage::get(&format!("id.{}", key()?)).filter(|id| !id.trim().is_empty())
+    id_for(&key()?)
+}
+
+fn id_for(key: &str) -> Option<String> {
+    storage::get(&format!("id.{key}")).filter(|id| !id.trim().is_empty())
 }
 
 /// Keeps the reader's ID for this course.
@@ -50,8 +54,13 @@ pub fn seed(usual_seed: u64) -> u64 {
 
 /// A suffix for storage keys, which keeps progress apart by course and student. Empty without per-student seeds.
 pub fn scope() -> String {
+    scope_of(key().as_deref())
+}
+
+/// The [`scope`] of the course with this key.
+pub fn scope_of(key: Option<&str>) -> String {
     // The student's replacement for seed 0 serves as a fingerprint of their ID.
-    let suffix = key().map(|key| format!(".{key}.{}", seed(0)));
+    let suffix = key.map(|key| format!(".{key}.{}", id_for(key).map_or(0, |id| Seat::of(key, &id).seed(0))));
     suffix.unwrap_or_default()
 }
 

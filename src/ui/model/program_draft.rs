@@ -35,6 +35,12 @@ impl ProgramDraft {
         earlier
     }
 
+    /// Deletes an earlier draft for good. A refused save may then find room.
+    pub fn erase(&self, documents: &Documents, earlier: &str) {
+        documents.erase_text(&self.id, earlier);
+        documents.retry();
+    }
+
     pub fn is_unsaved(&self, documents: &Documents) -> bool {
         documents.is_unsaved(&self.id)
     }

@@ -14,6 +14,13 @@ pub fn is_begun(lesson: &str, task: &str) -> bool {
     storage::get(&key(lesson, task)).is_some()
 }
 
+/// The score and the link of the best attempt that has failed.
+pub fn best_failure(lesson: &str, task: &str) -> Option<(usize, String)> {
+    let stored = storage::get(&format!("best-{}", key(lesson, task)))?;
+    let (score, link) = stored.split_once(' ')?;
+    Some((score.parse().ok()?, link.to_owned()))
+}
+
 pub fn saved(quiz: &Quiz) -> Saved {
     let task = quiz.task();
     let read = |link: String| AnswerSheet::of_link(&link).filter(|sheet| sheet.quiz == *quiz);
@@ -33,6 +40,10 @@ pub fn save(attempt: &Attempt) -> bool {
         let mut solved = solved_before(lesson);
         merge(&mut solved, &[Solved { id: task, link: Some(sheet.link()) }]);
         is_kept = keep(lesson, &solved);
+    } else if let Some(score) = attempt.round.score()
+        && best_failure(lesson, &task).is_none_or(|(best, _)| best < score)
+    {
+        storage::set(&format!("best-{}", key(lesson, &task)), &format!("{score} {}", sheet.link()));
     }
     is_kept
 }

@@ -38,6 +38,7 @@ export default {
     await page.locator('[data-role=package]').waitFor();
     assert.ok((await page.locator('[data-role=course-link]').inputValue()).startsWith(visits.address));
     assert.match(await page.locator('[data-role=reach]').innerText(), WARNING);
+    await saved(page, 'package');
     await page.locator('[data-role=package-reach]').waitFor();
 
     await inRoom(page);
@@ -50,8 +51,8 @@ export default {
     await page.locator('[data-role=package]').waitFor();
     assert.ok((await page.locator('[data-role=course-link]').inputValue()).startsWith(`${ROOM}/#/course?`));
     assert.match(await page.locator('[data-role=reach]').innerText(), /only in that network/);
-    assert.equal(await page.locator('[data-role=package-reach]').count(), 0);
     const files = unzipSync(await saved(page, 'package'));
+    assert.equal(await page.locator('[data-role=package-reach]').count(), 0);
     assert.ok(strFromU8(files['index.html']).includes(`data-public="${ROOM}/"`));
   },
 

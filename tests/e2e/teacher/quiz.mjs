@@ -30,7 +30,7 @@ export function answerer(lesson) {
 }
 
 export default {
-  async 'a quiz is set, answered only once in two tabs, passed, imported, and graded without its copy'(visits) {
+  async 'a quiz is set, answered only once in two tabs, passed, edited, imported, and graded without its copy'(visits) {
     const { page } = await visits.visit({ ...LAPTOP, calm: true, path: '#/teach/quizzes' });
     const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
     for (const lesson of ['raft', 'paxos']) await page.check(`[data-quiz=${lesson}]`);
@@ -66,6 +66,14 @@ export default {
     await page.click('.task--solved [data-role=hand-in]');
     const line = await page.inputValue('dialog[open] textarea');
 
+    await go(`#/teach?${query}`);
+    await page.click('[data-lesson=raft] [data-role=quiz] summary');
+    await page.getByLabel('Granting a vote ·').uncheck();
+    assert.ok(await page.isChecked('[data-role=accept-earlier]'));
+    const edited = hashOf(await page.inputValue('[data-role=course-link]'));
+    await go(edited);
+    await page.locator('[data-lesson=raft] .task--solved [data-role=hand-in]').waitFor();
+
     await go(`#/tasks?${query}`);
     await page.locator('[data-role=export][href]').waitFor();
     const exported = await written('homework.json', await saved(page, 'export'));
@@ -80,7 +88,7 @@ export default {
     await page.locator('[data-role=grading] input[type=file]').first().setInputFiles(lines);
     const review = await page.getAttribute('.marks__point a', 'href');
     assert.deepEqual(await page.locator('.marks__total').allTextContents(), ['1', '0']);
-    assert.deepEqual(netsplit('grade', lines, '--course', course, '--marks').json.students.map((it) => it.total), [1, 0]);
+    assert.deepEqual(netsplit('grade', lines, '--course', edited, '--marks').json.students.map((it) => it.total), [1, 0]);
     const fetched = await page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name).join(' '));
     assert.doesNotMatch(fetched, /raft-practice/, 'the thread has graded, and not the page');
     await go(hashOf(review));

@@ -47,8 +47,9 @@ const recorded = (page) => page.evaluate(() => window.API.renderCMIToJSONObject(
 /** A mock of Moodle that holds the package. `tracks` is what its server has; `cut` takes the network away, or gives it back. */
 async function moodle(visits, options = {}) {
   const page = await teacher(visits, COURSE, options);
+  const files = unzipSync(await saved(page, 'package'));
   assert.match(await page.locator('[data-role=package-settings]').innerText(), /“Maximum grade” at 100/);
-  await lms(visits, page, unzipSync(await saved(page, 'package')));
+  await lms(visits, page, files);
   const tracks = { ...STUDENT };
   let isCut = false;
   await page.context().route(`${visits.address}lms/**`, (route) => {

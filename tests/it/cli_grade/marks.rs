@@ -99,7 +99,7 @@ fn equal_runs_are_noted_without_a_course_even_if_the_task_has_few_answers() {
         marks(&["--marks"], list.as_bytes())
     };
     let (found, stderr) = twice(Seat::of("0a1b", "s1").seed(1));
-    assert!(found.ends_with("Bo (s2),s2,1,1,design/level-1: same run as Ada (s1)\n"), "{found}");
+    assert!(found.ends_with("Bo (s2),s2,1,1,design/level-1: same run as Ada (s1); no seeds were checked\n"), "{found}");
     assert!(stderr.contains("also handed in: 2."), "{stderr}");
     let (found, stderr) = twice(1);
     assert_eq!(found.matches("but the task has few answers").count(), 2, "{found}");
@@ -197,7 +197,8 @@ fn work_for_another_course_is_named_as_that() {
     assert!(stderr.contains("another version of this one"), "{stderr}");
     let with_extra = ada + &line("Ada (s1)", &solution("raft", "break-vote")).replace("two-terms", "break-vote");
     let (found, stderr) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], with_extra.as_bytes());
-    assert!(found.ends_with("Ada (s1),s1,1,,1,\n") && !stderr.contains("another course"), "{found}{stderr}");
+    let row = "Ada (s1),s1,1,,1,handed in tasks that this course does not set: raft/break-vote\n";
+    assert!(found.ends_with(row) && !stderr.contains("another course"), "{found}{stderr}");
 }
 
 #[test]
@@ -216,7 +217,7 @@ fn a_cell_of_json_is_read_as_the_text_in_it() {
         row("bo", line("Bo \"B\" Li", &run(6))),
     ];
     let (found, _) = marks(&["--course", COURSE, "--marks"], table.concat().as_bytes());
-    assert!(found.ends_with("\nada,ada,1,,1,\n\"Bo \"\"B\"\" Li\",bo,1,,1,\n"), "{found}");
+    assert!(found.ends_with("\nada,ada,1,,1,handed in tasks that this course does not set: raft/break-vote\n\"Bo \"\"B\"\" Li\",bo,1,,1,\n"), "{found}");
 }
 
 /// Checks a gradebook in which `#` stands for the cell that is to become `grade`.

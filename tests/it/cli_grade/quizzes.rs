@@ -6,6 +6,7 @@ use crate::common::cli::text;
 use netsplit::homework::Solved;
 use netsplit::homework::file::{self, Homework};
 use netsplit::homework::quiz::AnswerSheet;
+use netsplit::homework::syllabus::Syllabus;
 use netsplit::session::words::link_value;
 
 /// The course, and the lines for Raft and for Paxos.
@@ -90,4 +91,30 @@ fn answers_count_only_for_the_quiz_that_the_course_sets() {
     );
     let later = grade(&["-", "--course", &course.replace("vote.45", "vote.999")], b"");
     assert!(!later.status.success() && text(&later.stderr).contains("which this version lacks"));
+}
+
+#[test]
+fn an_edited_course_accepts_earlier_passes_and_one_that_does_not_says_so_in_the_row() {
+    let [course, raft, paxos] = sample();
+    let (sent, lines) = (Syllabus::of_link(course).unwrap(), format!("{raft}\n{paxos}"));
+    let edited = Syllabus::of_link(&course.replace("vote.45", "vote.44")).unwrap();
+    let row = marks(&edited.query(), &lines).remove(0);
+    assert!(row.starts_with("Ada (s101),s101,,1,1,") && row.contains("another version of this quiz"), "{row}");
+    let accepting = edited.accepting(&sent).query();
+    assert_eq!(marks(&accepting, &lines), ["Ada (s101),s101,1,1,2,"]);
+    assert!(marks(&accepting, &raft.replace("Ada (s101)", "Bo (s102)"))[0].starts_with("Bo (s102),s102,0,,0,"));
+
+    let (mut without_key, mut with_key) = (sent.clone(), sent);
+    (without_key.key, with_key.key) = (None, Some("new".to_owned()));
+    assert!(marks(&with_key.query(), raft)[0].contains(",0,,0,"));
+    let row = marks(&with_key.accepting(&without_key).query(), raft).remove(0);
+    assert!(row.contains(",1,,1,") && row.contains("before it had own seeds"), "{row}");
+}
+
+#[test]
+fn a_failed_attempt_shows_its_score_and_is_no_absence() {
+    let mut failed = sheet();
+    failed.answers[9].clear();
+    let row = marks(sample()[0], &format!("Ada (s101),{}", failed.link())).remove(0);
+    assert!(row.starts_with("Ada (s101),s101,0,,0,") && row.contains("8 of 10 right"), "{row}");
 }

@@ -4,7 +4,7 @@
 use super::MyProtocolLesson;
 use crate::OPENING;
 use crate::protocol::{MyProtocol, Note, Tell};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use kit::scene::Tint;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -24,6 +24,7 @@ struct Receive {
 impl Kind for Receive {
     type P = MyProtocol;
     const ID: &str = "receive";
+    const TITLE: &Text = &Text::new("Taking a number", "是否采用收到的数字");
     const FORM: Form = Form::Do;
     const SECTION: &str = "my-protocol.passed-over";
     /// The plainest comes first. Tests compare each case's answer with what the handler really does.

@@ -95,8 +95,11 @@ impl Class<'_> {
             // A seat is a 64-bit hash, so a seed that fits into 32 bits is almost certainly no student's own.
             let is_personal = seat > u64::from(u32::MAX);
             let is_unclaimed = is_personal && !taken.contains(&seat) && authors_by_seat[&seat].len() == 1;
+            let seed_check = seats.and_then(|seats| self.check_seed(seats, hand_in.seed, is_unclaimed));
+            // Another student's own seed cannot come from a version without own seeds.
+            let is_earlier = rules.accepts_any_seed && !taken.contains(&seat);
             let (is_foreign, seed_remark) =
-                seats.and_then(|seats| self.check_seed(seats, hand_in.seed, is_unclaimed)).unzip();
+                seed_check.map(|it| if is_earlier { self.earlier_seed() } else { it }).unzip();
             let is_solved = hand_in.grade.solved && is_foreign != Some(true);
             let (copied, remark) = match duplicates.authors_of(hand_in) {
                 _ if hand_in.is_sites => {
@@ -109,6 +112,11 @@ impl Class<'_> {
                         None,
                         Some(say!(self.lang, "{same}, but the task has few answers", "{same}，但该任务的答案本就不多")),
                     )
+                }
+                Some(all) if is_personal && rules.key.is_none() => {
+                    let same = self.same_as(all, hand_in);
+                    let remark = say!(self.lang, "{same}; no seeds were checked", "{same}；没有核对种子");
+                    (Some(Copied::Class), Some(remark))
                 }
                 Some(all) => (Some(Copied::Class), Some(self.same_as(all, hand_in))),
                 None => (None, None),
@@ -220,6 +228,16 @@ impl Class<'_> {
             }
         };
         self.authors.iter().zip(&known).map(seats_of).collect()
+    }
+
+    /// What [`Self::check_seed`] gives in a course that accepts passes from before it had own seeds.
+    fn earlier_seed(&self) -> (bool, String) {
+        let remark = say!(
+            self.lang,
+            "not this student's seed, but the course accepts passes from before it had own seeds",
+            "用的不是这名学生的种子，但课程接受启用各自的种子之前完成的作业"
+        );
+        (false, remark)
     }
 
     /// `None` if the seed is the author's own. Otherwise, whether it costs the point, and a remark for the teacher.

@@ -15,6 +15,7 @@ use crate::hand_in::{Doubt, Pile, Remedy, Student};
 use crate::identity::class::{Author, Class};
 use crate::identity::listed::Listed;
 use crate::identity::roster::By;
+use crate::quiz::is_quiz;
 use crate::replay::check::Checked;
 use crate::replay::grade::Grade;
 use crate::seat::signed;
@@ -22,6 +23,7 @@ use crate::syntax::csv;
 use engine::i18n::{Lang, say};
 use other_course::Misfit;
 use scale::Scale;
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An LMS's full score, in hundredths of a per cent.
@@ -42,6 +44,24 @@ pub struct Rules {
     /// Whether a run earns points if it may have come with the question; `None` until the teacher has decided.
     #[doc(hidden)]
     pub counts_shared: Option<bool>,
+    /// The tasks of the course's earlier versions that count, each with the task that has replaced it.
+    #[doc(hidden)]
+    pub earlier_tasks: BTreeMap<String, String>,
+    /// Whether a run counts without its student's seed, because an earlier version had no key.
+    pub(crate) accepts_any_seed: bool,
+}
+
+impl Rules {
+    /// The hand-ins, with each earlier task replaced by the present one.
+    fn with_present_tasks<'a>(&self, checked: &'a [Checked]) -> Cow<'a, [Checked]> {
+        let mut renamed = Cow::Borrowed(checked);
+        for (at, hand_in) in checked.iter().enumerate() {
+            if let Some(present) = hand_in.task.as_ref().and_then(|task| self.earlier_tasks.get(task)) {
+                renamed.to_mut()[at].task = Some(present.clone());
+            }
+        }
+        renamed
+    }
 }
 
 /// Where else a run is found.
@@ -162,12 +182,15 @@ impl Mark {
         for at in self.hand_ins.iter().flatten() {
             let (hand_in, finding) = (&checked[*at], &marks.findings[*at]);
             self.total += u32::from(finding.counts);
-            let unplayed = (hand_in.link.is_none() && !hand_in.grade.solved).then_some(&hand_in.grade.why);
-            if let (Some(task), Some(why)) = (&hand_in.task, finding.remark.as_ref().or(unplayed)) {
+            // A run that solves nothing has no more to say, but a quiz has its score.
+            let has_score = hand_in.task.as_ref().and_then(|it| it.split_once('/')).is_some_and(|(_, id)| is_quiz(id));
+            let failure =
+                ((hand_in.link.is_none() || has_score) && !hand_in.grade.solved).then_some(&hand_in.grade.why);
+            if let (Some(task), Some(why)) = (&hand_in.task, finding.remark.as_ref().or(failure)) {
                 self.notes.push(say!(lang, "{task}: {why}", "{task}：{why}"));
             }
         }
-        self.note_unset_tasks(lang);
+        self.note_unset_tasks(&marks.tasks, lang);
         let sources = || authors.iter().flat_map(|author| &author.sources);
         let groups = authors.iter().filter(|author| author.by == Some(By::Group));
         self.notes.extend(
@@ -227,7 +250,7 @@ impl Marks {
         list: Option<&[Listed]>,
         lang: Lang,
     ) -> Self {
-        let listed = list.unwrap_or_default();
+        let (listed, checked) = (list.unwrap_or_default(), &*rules.with_present_tasks(checked));
         let mut class = Class::new(students, listed, lang);
         class.add_retyped_ids(students, checked, rules);
         let mut findings = class.findings(checked, rules);
@@ -309,6 +332,14 @@ impl Marks {
         marks
     }
 
+    /// Whether a run is also handed in for a task that was set. The results of one run stand side by side.
+    fn solves_set_task(&self, checked: &[Checked], at: usize) -> bool {
+        let is_same = |other: &&Checked| (other.student, &other.link) == (checked[at].student, &checked[at].link);
+        let mut results =
+            checked[..at].iter().rev().take_while(is_same).chain(checked[at..].iter().take_while(is_same));
+        results.any(|it| it.task.as_ref().is_some_and(|task| self.tasks.contains(task)))
+    }
+
     /// Takes a hand-in for a student's task, if it is the best so far.
     fn keep_if_best(&self, mark: &mut Mark, checked: &[Checked], at: usize) {
         let rank = |at: usize| (self.findings[at].counts, checked[at].grade.solved, self.findings[at].remark.is_none());
@@ -319,7 +350,9 @@ impl Marks {
                 mark.hand_ins[column] = Some(at)
             }
             None if hand_in.task.is_none() => mark.notes.push(hand_in.grade.why.clone()),
-            None if self.findings[at].misfit == Some(Misfit::Task) => mark.unset_tasks.extend(hand_in.task.clone()),
+            None if self.findings[at].misfit == Some(Misfit::Task) && !self.solves_set_task(checked, at) => {
+                mark.unset_tasks.extend(hand_in.task.clone())
+            }
             _ => {}
         }
     }

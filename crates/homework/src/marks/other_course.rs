@@ -31,15 +31,27 @@ fn task_list(tasks: &BTreeSet<String>, lang: Lang) -> String {
 }
 
 impl Mark {
-    /// Explains a total of 0 by the tasks that were handed in but not set. Beside points, such tasks are only extra work.
-    pub(super) fn note_unset_tasks(&mut self, lang: Lang) {
-        if self.total == 0 && !self.unset_tasks.is_empty() {
+    /// Notes the tasks that were handed in but not `set`. Beside full marks, such tasks are only extra work.
+    pub(super) fn note_unset_tasks(&mut self, set: &[String], lang: Lang) {
+        if (self.total as usize) < set.len().max(1) && !self.unset_tasks.is_empty() {
             let tasks = task_list(&self.unset_tasks, lang);
             self.notes.push(say!(
                 lang,
                 "handed in tasks that this course does not set: {tasks}",
                 "提交了这份课程安排没有布置的任务：{tasks}"
             ));
+            let is_other_quiz = |task: &&String| {
+                let lesson = task.split_once("/quiz-").map(|(lesson, _)| format!("{lesson}/quiz-"));
+                lesson.is_some_and(|start| self.unset_tasks.iter().any(|unset| unset.starts_with(&start)))
+            };
+            let missing = set.iter().zip(&self.hand_ins).filter(|(_, best)| best.is_none()).map(|(task, _)| task);
+            self.notes.extend(missing.filter(is_other_quiz).map(|task| {
+                say!(
+                    lang,
+                    "{task}: the answers are for another version of this quiz; this course does not accept that version",
+                    "{task}：提交的是这个测验的另一个版本，这门课程不接受那个版本"
+                )
+            }));
         }
     }
 }
@@ -80,7 +92,10 @@ impl Marks {
         let seeds_are_evidence = other.key.is_some() || self.nobody_has_points();
         let may_fit = |at: &usize| {
             self.findings[*at].misfit.is_some_and(|misfit| misfit == Misfit::Task || seeds_are_evidence)
-                && checked[*at].task.as_ref().is_some_and(|task| other.tasks.contains(task))
+                && checked[*at]
+                    .task
+                    .as_ref()
+                    .is_some_and(|it| other.tasks.contains(it) || other.earlier_tasks.contains_key(it))
         };
         let candidates = Vec::from_iter((0..checked.len()).filter(may_fit));
         let Some(other_marks) = (!candidates.is_empty()).then(judge) else { return 0 };

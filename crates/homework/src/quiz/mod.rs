@@ -63,7 +63,7 @@ impl Quiz {
         format!("{}:{}", self.lesson, pools.join(","))
     }
 
-    fn read(text: &str) -> Option<Self> {
+    pub(crate) fn read(text: &str) -> Option<Self> {
         let (lesson, pools) = text.split_once(':')?;
         let pools = pools.split(',').map(|pool| {
             let (kind, size) = pool.split_once('.')?;

@@ -9,7 +9,7 @@ use crate::protocol::{KEYS, Level, Message, Store};
 use crate::store::CLIENTS_MAX;
 use engine::checks::consistency::{Anomaly, Verdict, causal, sequential};
 use engine::checks::linearizable::Limits;
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::protocols::register::Command;
 use kit::joined;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
@@ -98,6 +98,7 @@ impl Evidence {
 impl Kind for Model {
     type P = Store;
     const ID: &str = "model";
+    const TITLE: &Text = &Text::new("The strongest model of a history", "一段历史满足的最强模型");
     const FORM: Form = Form::WorkOut;
     const SECTION: &str = "explain.models";
     const CASES: &[Case] = &[

@@ -7,7 +7,7 @@
 use super::{PlacedKey, Point, scale};
 use crate::Ch;
 use crate::protocol::{Request, node_label};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use kit::{add_once, joined};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -29,6 +29,7 @@ pub struct Moves {
 impl Kind for Moves {
     type P = Ch;
     const ID: &str = "moves";
+    const TITLE: &Text = &Text::new("Which keys move", "哪些键要迁移");
     const FORM: Form = Form::WorkOut;
     /// One request yields this many questions, each about other keys.
     const VARIATIONS: u8 = 4;

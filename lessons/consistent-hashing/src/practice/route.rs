@@ -3,7 +3,7 @@
 use super::{PlacedKey, Point, scale};
 use crate::Ch;
 use crate::protocol::{Message, Op, node_label};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use kit::{add_once, joined};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::Serialize;
@@ -21,6 +21,7 @@ pub struct Route {
 impl Kind for Route {
     type P = Ch;
     const ID: &str = "route";
+    const TITLE: &Text = &Text::new("Finding the nodes of a key", "查找键所在的节点");
     const FORM: Form = Form::Do;
     const SECTION: &str = "explain.lookup";
     const CASES: &[Case] = &[

@@ -8,7 +8,7 @@ use crate::anomalies::{dependency_cycle, dirty_read, lost_update_by_stamps, read
 use crate::bank::{C1, C2, stored};
 use crate::protocol::{self, Isolation, Key, Message, Note, Statement};
 use crate::words::{name, tint};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use kit::scene::Tint;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -64,6 +64,7 @@ struct Dependency {
 impl Kind for Anomaly {
     type P = Isolation;
     const ID: &str = "anomaly";
+    const TITLE: &Text = &Text::new("Naming an anomaly", "辨认异常");
     const FORM: Form = Form::WorkOut;
     const SECTION: &str = "explain.levels";
     const CASES: &[Case] = &[

@@ -3,7 +3,7 @@
 use super::by_name;
 use crate::protocol::{self, Isolation, Key, Level, Lock, Message, Node, Note, Statement};
 use crate::words::{name, tint};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use kit::joined;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::{Serialize, Serializer};
@@ -51,6 +51,7 @@ impl ClientLock {
 impl Kind for Write {
     type P = Isolation;
     const ID: &str = "write";
+    const TITLE: &Text = &Text::new("Taking, blocking or aborting a write", "执行、阻塞还是中止写入");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("free", "Nobody else has locked or changed the account", "账户没有被别人锁定或修改").answered(TAKE),

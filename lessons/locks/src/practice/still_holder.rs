@@ -7,7 +7,7 @@
 use super::{lease_field, rounded_ms, seconds, token_field};
 use crate::facts::book;
 use crate::protocol::{Grant, Locks, Message, Node, Phase, Timer, Token};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, View, YES};
 use serde::Serialize;
 
@@ -44,6 +44,7 @@ enum Claim {
 impl Kind for StillHolder {
     type P = Locks;
     const ID: &str = "still-holder";
+    const TITLE: &Text = &Text::new("Knowing whether you hold the lock", "判断是否仍持有锁");
     const FORM: Form = Form::Know;
     const SECTION: &str = "explain.clocks";
     const VARIATIONS: u8 = 2;

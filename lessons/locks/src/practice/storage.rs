@@ -3,7 +3,7 @@
 use super::{lease_field, rounded_ms, seconds, token_field};
 use crate::protocol::{Locks, Message, Token};
 use core::cmp::Ordering::{Equal, Greater, Less};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::Serialize;
 
@@ -27,6 +27,7 @@ pub struct Storage {
 impl Kind for Storage {
     type P = Locks;
     const ID: &str = "storage";
+    const TITLE: &Text = &Text::new("Checking a fencing token", "检查防护令牌");
     const FORM: Form = Form::Do;
     const SECTION: &str = "explain.fence";
     const CASES: &[Case] = &[

@@ -4,7 +4,7 @@ use super::bank_name;
 use crate::protocol::{Clocks, Entry};
 use crate::view::STAMP;
 use core::ops::RangeInclusive;
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::NodeId;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -69,6 +69,7 @@ impl Event {
 impl Kind for Pair {
     type P = Clocks;
     const ID: &str = "order";
+    const TITLE: &Text = &Text::new("Ordering two events", "判断两个事件的先后");
     const FORM: Form = Form::WorkOut;
     const SECTION: &str = "explain.vector";
     /// A new event is paired with each of the next bank's last three, both ways round.

@@ -6,7 +6,7 @@ use super::bank_name;
 use crate::protocol::{Clocks, Message, Node};
 use crate::view::STAMP;
 use core::ops::RangeInclusive;
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
 
@@ -31,6 +31,7 @@ enum Clock {
 impl Kind for Receipt {
     type P = Clocks;
     const ID: &str = "stamp";
+    const TITLE: &Text = &Text::new("Updating a logical clock", "更新逻辑时钟");
     const FORM: Form = Form::Do;
     const SECTION: &str = "explain.lamport";
     /// The Lamport time, and each place in the vector of three banks.

@@ -6,7 +6,7 @@
 use super::{RECORDS_MAX, epoch_value, epochs, log_field, watermark_field};
 use crate::protocol::{LogEnd, Message, MessageLog};
 use crate::words::broker;
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
 
@@ -33,6 +33,7 @@ enum Event {
 impl Kind for Truncate {
     type P = MessageLog;
     const ID: &str = "truncate";
+    const TITLE: &Text = &Text::new("Truncating a follower's log", "截断跟随者的日志");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("by-offset", "Records that the leader lacks", "领导者没有的记录"),

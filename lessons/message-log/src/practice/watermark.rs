@@ -6,7 +6,7 @@
 use super::{RECORDS_MAX, epochs, log_field, watermark_field};
 use crate::protocol::{Message, MessageLog, Node};
 use crate::words::broker;
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::NodeId;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -37,6 +37,7 @@ struct Follower {
 impl Kind for Watermark {
     type P = MessageLog;
     const ID: &str = "watermark";
+    const TITLE: &Text = &Text::new("Raising the watermark", "提高水位线");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("slowest-fetches", "The slowest member of the set fetches", "集合中最慢的成员来拉取"),

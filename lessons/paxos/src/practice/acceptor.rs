@@ -2,7 +2,7 @@
 
 use super::{GivenVote, NUMBER_MAX, as_pair, ballot_chip, ballot_order, value_chip, vote_field};
 use crate::protocol::{Ballot, Decree, FIRST_INSTANCE, Message, Paxos, Value};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::Serialize;
 
@@ -31,6 +31,7 @@ struct Request {
 impl Kind for Acceptor {
     type P = Paxos;
     const ID: &str = "acceptor";
+    const TITLE: &Text = &Text::new("An acceptor's reply", "接受者的答复");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("nothing-to-report", "A higher ballot before any vote", "投票之前收到更高的编号").answered(PROMISE),

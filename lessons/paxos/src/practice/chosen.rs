@@ -9,7 +9,7 @@
 
 use super::{GivenVote, NUMBER_MAX, VALUES, ballot_chip, report_field, vote_field};
 use crate::protocol::{Decree, FIRST_INSTANCE, Message, Note, Paxos, Value, Vote};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
 use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, View, YES};
 use serde::Serialize;
@@ -36,6 +36,7 @@ struct Cast {
 impl Kind for Chosen {
     type P = Paxos;
     const ID: &str = "chosen";
+    const TITLE: &Text = &Text::new("Knowing whether a value is chosen", "判断值是否已被选定");
     const FORM: Form = Form::Know;
     const VARIATIONS: u8 = VALUES.len() as u8;
     const CASES: &[Case] = &[

@@ -8,7 +8,7 @@
 use super::{GivenVote, NUMBER_MAX, VALUES, ballot_order, report_field, value_chip};
 use crate::protocol::{Decree, Message, Paxos, Phase, Value};
 use crate::view::value_words;
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::Serialize;
 
@@ -25,6 +25,7 @@ pub struct Proposal {
 impl Kind for Proposal {
     type P = Paxos;
     const ID: &str = "value";
+    const TITLE: &Text = &Text::new("The value to propose", "该提出哪个值");
     const FORM: Form = Form::Do;
     const SECTION: &str = "explain.highest";
     const CASES: &[Case] = &[

@@ -2,7 +2,7 @@
 
 use super::{ENTRIES_MAX, GivenRole, TERM_MAX, entry_value, log_field, term_field, term_value, terms};
 use crate::protocol::{AppendResult, Message, Raft, Role, Term};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::Slot;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -31,6 +31,7 @@ struct Request {
 impl Kind for Append {
     type P = Raft;
     const ID: &str = "append";
+    const TITLE: &Text = &Text::new("Handling AppendEntries", "处理 AppendEntries");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("new-entries", "New entries that fit", "新条目接得上").answered(ADD),

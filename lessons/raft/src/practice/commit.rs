@@ -8,7 +8,7 @@
 
 use super::{GivenRole, TERM_MAX, log_field, term_field, terms};
 use crate::protocol::{AppendResult, Message, Raft, Role, Term};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::NodeId;
 use engine::sim::Slot;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
@@ -36,6 +36,7 @@ struct Progress {
 impl Kind for Commit {
     type P = Raft;
     const ID: &str = "commit";
+    const TITLE: &Text = &Text::new("Advancing the commit index", "推进提交位置");
     const FORM: Form = Form::Do;
     const SECTION: &str = "explain.old-entries";
     const CASES: &[Case] = &[

@@ -7,7 +7,7 @@
 use super::{entry_value, terms};
 use crate::electable::{kept, winners};
 use crate::protocol::{Log, Raft, Term};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::World;
 use kit::joined;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
@@ -97,6 +97,7 @@ pub struct Electable(Logs);
 impl Kind for Electable {
     type P = Raft;
     const ID: &str = "electable";
+    const TITLE: &Text = &Text::new("Who can win an election", "谁可能当选");
     const FORM: Form = Form::WorkOut;
     const SECTION: &str = "explain.up-to-date";
     const CASES: &[Case] = &[
@@ -169,6 +170,7 @@ pub struct Kept(Logs);
 impl Kind for Kept {
     type P = Raft;
     const ID: &str = "kept";
+    const TITLE: &Text = &Text::new("Which entries are safe", "哪些条目是安全的");
     const FORM: Form = Form::WorkOut;
     const SECTION: &str = "explain.old-entries";
     const CASES: &[Case] = &[

@@ -8,7 +8,7 @@
 
 use super::{GivenRole, TERM_MAX, term_field, vote_field};
 use crate::protocol::{Message, Note, Raft, Term};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
 use practice::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, Outcome, Prompt, View, YES};
 use serde::Serialize;
@@ -60,6 +60,7 @@ const OWN_CHOICE_ELECTED: u8 = 2;
 impl Kind for NewerTerm {
     type P = Raft;
     const ID: &str = "newer-term";
+    const TITLE: &Text = &Text::new("What a message proves about terms", "消息能证明任期的哪些情况");
     const FORM: Form = Form::Know;
     const VARIATIONS: u8 = 3;
     const CASES: &[Case] = &[

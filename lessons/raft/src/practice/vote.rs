@@ -8,7 +8,7 @@
 use super::{ENTRIES_MAX, GivenRole, TERM_MAX, log_field, term_field, term_value, terms, vote_field};
 use crate::protocol::{Message, Raft, Term};
 use core::cmp::Ordering::{Equal, Greater, Less};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::Slot;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -37,6 +37,7 @@ struct Request {
 impl Kind for Vote {
     type P = Raft;
     const ID: &str = "vote";
+    const TITLE: &Text = &Text::new("Granting a vote", "是否投票");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("up-to-date", "A candidate whose log is up to date", "候选人的日志足够新").answered(GRANT),

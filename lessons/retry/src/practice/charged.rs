@@ -4,7 +4,7 @@ use super::{KEY_MAX, key_field};
 use crate::protocol::policy::idempotency::Key;
 use crate::protocol::{self, FIRST_CLIENT, Message, Note, Request, Retry, Timer};
 use crate::view::tints;
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{Record, What};
 use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, Value, View, YES};
 use serde::Serialize;
@@ -39,6 +39,7 @@ enum Heard {
 impl Kind for Charged {
     type P = Retry;
     const ID: &str = "charged";
+    const TITLE: &Text = &Text::new("Knowing whether a payment was charged", "判断是否已经扣款");
     const FORM: Form = Form::Know;
     const SECTION: &str = "explain.exactly-once";
     const VARIATIONS: u8 = 3;

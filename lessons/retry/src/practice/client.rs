@@ -1,7 +1,7 @@
 //! `retry/client`: after a failed attempt, a client waits and retries, or stops. Its runs have no jitter or breaker.
 
 use crate::protocol::{self, Budget, Message, Note, Retry, Timer};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::Serialize;
 
@@ -27,6 +27,7 @@ pub struct Client {
 impl Kind for Client {
     type P = Retry;
     const ID: &str = "client";
+    const TITLE: &Text = &Text::new("Retrying or stopping", "重试还是停止");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("timed-out", "Backoff after a timeout", "超时之后的退避"),

@@ -3,7 +3,7 @@
 use super::{KEY_MAX, key_field, key_value};
 use crate::protocol::policy::idempotency::Key;
 use crate::protocol::{BACKUP, FIRST_CLIENT, Job, Note, Request, Retry, Timer};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::Serialize;
 
@@ -27,6 +27,7 @@ struct Stored {
 impl Kind for Service {
     type P = Retry;
     const ID: &str = "service";
+    const TITLE: &Text = &Text::new("Charging or repeating a receipt", "扣款还是重发收据");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("new-payment", "A new payment", "一笔新的付款").answered(CHARGE),

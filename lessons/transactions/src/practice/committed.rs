@@ -5,7 +5,7 @@
 
 use super::{FIRST, banks_field, log_field, names, record_value};
 use crate::protocol::{Body, Note, State, Transactions};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
 use practice::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, Outcome, Prompt, View, YES};
 use serde::Serialize;
@@ -43,6 +43,7 @@ enum Claim {
 impl Kind for Committed {
     type P = Transactions;
     const ID: &str = "committed";
+    const TITLE: &Text = &Text::new("What a bank can know", "银行能知道什么");
     const FORM: Form = Form::Know;
     const SECTION: &str = "2pc.blocked";
     const VARIATIONS: u8 = 3;

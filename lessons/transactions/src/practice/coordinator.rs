@@ -2,7 +2,7 @@
 
 use super::{ABORT, COMMIT, FIRST, banks_field, listed, log_field, names, record_value};
 use crate::protocol::{Banks, Body, Node, Phase, State, Transactions};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
 
@@ -28,6 +28,7 @@ enum Event {
 impl Kind for Coordinator {
     type P = Transactions;
     const ID: &str = "coordinator";
+    const TITLE: &Text = &Text::new("The coordinator's decision", "协调者的决定");
     const FORM: Form = Form::Do;
     const SECTION: &str = "2pc.decide";
     const CASES: &[Case] = &[

@@ -5,7 +5,7 @@
 
 use super::{ABORT, COMMIT, log_field, record_value};
 use crate::protocol::{Body, State, Transactions, Tx};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
 use serde::Serialize;
 
@@ -25,6 +25,7 @@ pub struct Recover {
 impl Kind for Recover {
     type P = Transactions;
     const ID: &str = "recover";
+    const TITLE: &Text = &Text::new("Recovering after a restart", "重启后的恢复");
     const FORM: Form = Form::Do;
     const SECTION: &str = "explain.crashes";
     const CASES: &[Case] = &[

@@ -8,7 +8,7 @@ use crate::byzantine::view::tint;
 use crate::byzantine::words;
 use crate::protocol::Voting;
 use crate::protocol::byzantine::{Byzantine, Note, Order, Path};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use kit::joined;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -43,6 +43,7 @@ impl Report {
 impl Kind for General {
     type P = Voting;
     const ID: &str = "general";
+    const TITLE: &Text = &Text::new("A lieutenant's decision", "副官的决定");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("confirmed", "The majority confirms your order", "多数与你收到的命令一致"),

@@ -3,7 +3,7 @@
 use crate::Mode;
 use crate::protocol::Voting;
 use crate::protocol::majority::{Majority, Message, Node, Note};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use kit::scene::Tint;
 use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
 use serde::Serialize;
@@ -33,6 +33,7 @@ struct Vote {
 impl Kind for Voter {
     type P = Voting;
     const ID: &str = "voter";
+    const TITLE: &Text = &Text::new("Counting a majority", "多数表决");
     const FORM: Form = Form::Do;
     const CASES: &[Case] = &[
         Case::new("majority", "An answer completes a majority", "新答案凑成了多数").answered(OUTPUT),

@@ -70,19 +70,23 @@ impl Documents {
         self.storage.set(&id.bin_key(), &entries.join(id.bin_separator()))
     }
 
-    /// Deletes a text for good.
+    /// Deletes a document of a list for good.
     pub fn erase(&self, binned: &Binned) {
         let id = binned.list.id(binned.slot);
-        let is_this_text =
-            |write: &mut Write| write.target == Target::Bin && write.id == id && write.text == binned.text;
+        self.erase_text(&id, &binned.text);
+        self.remove_unused_dates(&id);
+    }
+
+    /// Deletes a text from a document's part of the bin.
+    pub fn erase_text(&self, id: &Id, text: &str) {
+        let is_this_text = |write: &mut Write| write.target == Target::Bin && write.id == *id && write.text == text;
         for old_key in self.unsaved.borrow_mut().extract_if(.., is_this_text).filter_map(|write| write.old_key) {
             self.storage.remove(&old_key);
         }
-        let mut entries = self.saved_entries(&id);
-        entries.retain(|entry| *entry != id.bin_entry(&binned.text));
+        let mut entries = self.saved_entries(id);
+        entries.retain(|entry| *entry != id.bin_entry(text));
         // Browsers accept a shorter value even when they are full.
-        self.save_entries(&id, &entries);
-        self.remove_unused_dates(&id);
+        self.save_entries(id, &entries);
     }
 
     /// Puts a text back into its list: in its old slot, unless that has another text by now. `None` if the list is full.

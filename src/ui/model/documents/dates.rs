@@ -1,13 +1,15 @@
-//! When the documents of a list were changed and handed out. A date has a key of its own, so that earlier releases still read
+//! When the documents of a list were changed and handed out, and which one a draft continues. A date has a key of its own, so that earlier releases still read
 //! the document. If the browser refuses a date, the document goes without.
 
-use super::{Documents, Id};
+use super::{Documents, Id, Slot};
 
 /// In milliseconds since 1970. Releases before 0.1.7 kept none.
 #[derive(Copy, Clone, Default, PartialEq, Debug)]
 pub struct Dates {
     pub changed_ms: Option<u64>,
     pub handed_out_ms: Option<u64>,
+    /// For a draft, the final entry whose edit it is.
+    pub based_on: Option<Slot>,
 }
 
 fn key(id: &Id) -> String {
@@ -21,16 +23,17 @@ impl Documents {
 
     pub fn dates(&self, id: &Id) -> Dates {
         let stored = self.storage.get(&key(id)).unwrap_or_default();
-        let (changed, handed_out) = stored.split_once(' ').unwrap_or_default();
-        Dates { changed_ms: changed.parse().ok(), handed_out_ms: handed_out.parse().ok() }
+        let number = |place| stored.split(' ').nth(place)?.parse().ok();
+        Dates { changed_ms: number(0), handed_out_ms: number(1), based_on: number(2) }
     }
 
-    pub(super) fn set_dates(&self, id: &Id, dates: Dates) {
+    pub fn set_dates(&self, id: &Id, dates: Dates) {
         let text = |date: Option<u64>| date.map_or_else(String::new, |ms| ms.to_string());
         if dates == Dates::default() {
             self.storage.remove(&key(id));
         } else {
-            self.storage.set(&key(id), &[dates.changed_ms, dates.handed_out_ms].map(text).join(" "));
+            let based_on = dates.based_on.map(|slot| format!(" {slot}")).unwrap_or_default();
+            self.storage.set(&key(id), &([dates.changed_ms, dates.handed_out_ms].map(text).join(" ") + &based_on));
         }
     }
 
@@ -44,7 +47,7 @@ impl Documents {
     }
 
     pub fn mark_handed_out(&self, id: &Id) {
-        self.set_dates(id, Dates { handed_out_ms: Some(self.now_ms()), ..self.dates(id) });
+        self.set_dates(id, Dates { handed_out_ms: Some(self.now_ms()), based_on: None, ..self.dates(id) });
     }
 
     /// Removes the dates of a slot that is empty, since a new document may take it.

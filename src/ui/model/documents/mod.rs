@@ -118,7 +118,9 @@ impl Documents {
 
     /// Like [`Self::add`], and removes an earlier release's `old_key` once the text is saved.
     pub fn add_from(&self, list: List, text: &str, old_key: Option<&str>) -> Option<Slot> {
-        let slot = (!self.is_full(list)).then(|| self.next_slot(list))?;
+        let next = (!self.is_full(list)).then(|| self.next_slot(list))?;
+        // Other tabs cannot see a held document, and would give its slot to theirs. So it takes one far beyond those.
+        let slot = if self.set_dated(&list.id(next), text) { next } else { next.max(self.now_ms()) };
         let (text, old_key) = (text.to_owned(), old_key.map(str::to_owned));
         self.save_or_hold(Write { id: list.id(slot), text, target: Target::Document { base: None }, old_key });
         Some(slot)

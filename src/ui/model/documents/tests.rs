@@ -146,7 +146,7 @@ impl User {
                 let Some((slot, Ok(mut story))) = tab.story.map(|slot| (slot, library.story(slot, En))) else { return };
                 let count = library.stories(En).len();
                 story.title = self.type_over(&story.title);
-                library.amend(slot, &story);
+                library.amend(slot, &library.text(slot).unwrap(), &story);
                 assert_eq!(Library::open(page).stories(En).len(), count, "typing adds no story");
             }
             // Retitle the brief in the form.
@@ -292,4 +292,47 @@ fn a_program_is_not_overwritten_until_the_bin_has_it() {
     page.retry();
     let reloaded = browser.open();
     assert_eq!((&*program(&reloaded).source, draft.earlier(&reloaded)), ("short", vec!["a long program".to_owned()]));
+}
+
+#[test]
+fn deleting_an_earlier_draft_makes_room_for_the_program() {
+    let browser = Browser::default();
+    let page = browser.open();
+    let mut draft = program(&page);
+    draft.edit(&page, "the first long program".to_owned());
+    draft.replace(&page, "a second program".to_owned());
+    browser.set_room(Some(0));
+    draft.replace(&page, "short".to_owned());
+    assert!(draft.is_unsaved(&page));
+    draft.erase(&page, "the first long program");
+    let reloaded = browser.open();
+    assert_eq!((&*program(&reloaded).source, draft.earlier(&reloaded)), ("short", vec!["a second program".to_owned()]));
+}
+
+#[test]
+fn a_refused_story_keeps_its_slot_when_another_tab_adds_one() {
+    let browser = Browser::default();
+    let (first, second) = (browser.open(), browser.open());
+    browser.now_ms.set(1_000);
+    browser.set_room(Some(60));
+    let long = Story { title: "long ".repeat(10).trim().to_owned(), ..Story::default() };
+    let slot = Library::open(&first).add(&long, En).unwrap().slot;
+    Library::open(&second).add(&Story::default(), En).unwrap();
+    assert!(first.has_unsaved(List::Stories) && !second.has_unsaved(List::Stories));
+    browser.set_room(None);
+    first.retry();
+    assert_eq!(Library::open(&first).story(slot, En), Ok(long));
+}
+
+#[test]
+fn a_title_that_another_tab_has_typed_goes_to_the_bin_when_it_is_overwritten_unseen() {
+    let page = Browser::default().open();
+    let library = Library::open(&page);
+    let titled = |title: &str| Story { title: title.to_owned(), ..Story::default() };
+    let slot = library.add(&titled("shown"), En).unwrap().slot;
+    let shown = library.text(slot).unwrap();
+    library.amend(slot, &shown, &titled("theirs"));
+    assert_eq!(page.binned(List::Stories), []);
+    library.amend(slot, &shown, &titled("mine"));
+    assert_eq!(page.binned(List::Stories)[0].text, titled("theirs").write());
 }

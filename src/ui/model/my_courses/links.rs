@@ -3,6 +3,7 @@
 //! A *draft* follows the editor's changes. A *final* entry does not, because students may have its link, and their
 //! marks depend on exactly that version.
 
+use crate::ui::model::documents::dates::Dates;
 use crate::ui::model::documents::{Documents, List, Slot};
 
 const DRAFT_PREFIX: &str = "draft ";
@@ -46,14 +47,26 @@ impl<'a> SavedLinks<'a> {
         self.documents.all(self.list).map(|(_, text)| SavedLink::read(&text))
     }
 
+    /// The final entry with this query, or else the one that its draft is an edit of.
+    pub fn sent_version(&self, query: &str) -> Option<String> {
+        let based_on =
+            || self.documents.dates(&self.list.id(self.documents.find(self.list, &stored(query, true))?)).based_on;
+        self.documents.get(&self.list.id(self.documents.find(self.list, query).or_else(based_on)?))
+    }
+
     /// Saves an edit in the draft that was edited, or else in a new one, if there is room. A draft that is changed back
     /// to a final entry is removed.
     pub fn save_edit(&self, before: &str, after: &str) {
+        let based_on = self.documents.find(self.list, before);
         let (before, draft) = (stored(before, true), stored(after, true));
         match (self.documents.find(self.list, &before), self.documents.find(self.list, after)) {
             (Some(edited), None) => self.documents.write(&self.list.id(edited), Some(&before), &draft),
             (Some(edited), Some(_)) => self.documents.remove_duplicate(&self.list.id(edited)),
-            (None, None) => _ = self.documents.add(self.list, &draft),
+            (None, None) => {
+                if let Some(id) = self.documents.add(self.list, &draft).map(|slot| self.list.id(slot)) {
+                    self.documents.set_dates(&id, Dates { based_on, ..self.documents.dates(&id) });
+                }
+            }
             (None, Some(_)) => {}
         }
     }

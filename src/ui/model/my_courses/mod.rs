@@ -3,6 +3,7 @@
 pub mod document;
 pub mod file;
 pub mod links;
+pub mod revision;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 
@@ -11,6 +12,7 @@ use super::documents::dates::Dates;
 use super::documents::{Documents, Id, List, Slot};
 use super::my_story::Story;
 use super::my_story::library::{self, Library};
+use crate::homework::earlier::Earlier;
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::strings::{CourseStrings, StoryStrings};
@@ -59,14 +61,19 @@ impl Item {
     }
 }
 
-/// The items' names. Those of one kind that share a name are numbered, as in `Week 1 (version 2)`.
+/// The items' names. Those of one kind that share a name are numbered, as in `Week 1 (version 2)`. An exam's
+/// versions are its papers, so it gets a bare number.
 pub fn distinct_names(items: &[Item], lang: Lang) -> Vec<String> {
+    let strings = CourseStrings::of(lang);
     let all = Vec::from_iter(items.iter().map(|item| (item.kind, item.name(lang))));
     let distinct = |(index, own): (usize, &(Kind, String))| {
         let count = |among: &[(Kind, String)]| among.iter().filter(|other| *other == own).count();
         match count(&all) {
             1 => own.1.clone(),
-            _ => fill(CourseStrings::of(lang).version, &[&own.1, &count(&all[..=index]).to_string()]),
+            _ => fill(
+                if own.0 == Kind::Exam { strings.numbered } else { strings.version },
+                &[&own.1, &count(&all[..=index]).to_string()],
+            ),
         }
     };
     all.iter().enumerate().map(distinct).collect()
@@ -138,18 +145,29 @@ impl<'a> MyCourses<'a> {
         if list == List::Stories { library::full(self.lang) } else { full(self.lang) }
     }
 
-    fn add(self, kind: Kind, text: &str, is_draft: bool) -> Result<(), String> {
+    fn add(self, kind: Kind, text: &str, is_draft: bool) -> Result<Slot, String> {
         let slot = self.documents.add(kind.list(), &stored(text, is_draft));
-        slot.map(drop).ok_or_else(|| self.full_error(kind.list()))
+        slot.ok_or_else(|| self.full_error(kind.list()))
     }
 
-    /// Returns the copy's name.
-    pub fn duplicate(self, item: &Item) -> Result<String, String> {
-        let suffix = CourseStrings::of(self.lang).copy_suffix;
-        let room = item.kind.title_chars_max() - suffix.chars().count();
-        let name = String::from_iter(item.name(self.lang).chars().take(room)) + suffix;
-        self.add(item.kind, &item.with_title(&name, self.lang)?.text, matches!(item.kind, Kind::Course | Kind::Exam))?;
-        Ok(name)
+    /// Adds a copy, and returns what to tell the teacher. A course with own seeds gets `new_key`, so that it asks for new
+    /// passes.
+    pub fn duplicate(self, item: &Item, new_key: String) -> Result<String, String> {
+        let strings = CourseStrings::of(self.lang);
+        let room = item.kind.title_chars_max() - strings.copy_suffix.chars().count();
+        let name = String::from_iter(item.name(self.lang).chars().take(room)) + strings.copy_suffix;
+        let (mut copy, mut news) = (item.with_title(&name, self.lang)?.document(self.lang)?, strings.added);
+        if let Document::Course(course) = &mut copy {
+            course.key = course.key.take().and(Some(new_key));
+            course.earlier = Earlier::default();
+            news = match course.key {
+                None => strings.added_with_old_passes,
+                Some(_) if course.assignments.is_empty() => strings.added_with_new_seeds,
+                Some(_) => strings.added_with_old_programs,
+            };
+        }
+        self.add(item.kind, &copy.write(), matches!(item.kind, Kind::Course | Kind::Exam))?;
+        Ok(fill(news, &[&name]))
     }
 
     /// Another tab may have changed an item since it was shown.

@@ -1,5 +1,6 @@
 use super::file::Restored;
 use super::links::SavedLinks;
+use super::revision::Revision;
 use super::*;
 use crate::ui::model::documents::fake::Browser;
 
@@ -27,6 +28,11 @@ fn restored(page: &Documents) -> MyCourses<'_> {
     let mine = MyCourses::new(page, EN);
     assert_eq!(mine.restore(FILE), Ok(Restored { added: 4, ..Restored::default() }));
     mine
+}
+
+/// The file without its records, which is all that releases up to 0.1.7 read and write.
+fn lists(mine: MyCourses) -> String {
+    mine.export().split_once(",\n  \"records\"").unwrap().0.to_owned() + "\n}\n"
 }
 
 fn all(mine: MyCourses) -> Vec<Item> {
@@ -58,7 +64,7 @@ fn an_edit_changes_its_own_draft_and_never_a_final_course() {
 fn restoring_adds_what_is_missing_and_replaces_nothing() {
     let page = Browser::default().open();
     let mine = restored(&page);
-    assert_eq!(mine.export(), FILE);
+    assert_eq!(lists(mine), FILE);
     let changed = format!("\u{feff}{}", FILE.replace("retry", "raft").replace('\n', "\r\n"));
     assert_eq!(mine.restore(&changed), Ok(Restored { added: 1, known: 3, errors: Vec::new() }));
     assert_eq!(distinct_names(&all(mine), EN), ["One (version 1)", "Two", "One (version 2)", "故事", "Shop"]);
@@ -69,7 +75,7 @@ fn each_kind_is_copied_renamed_deleted_and_brought_back() {
     let page = Browser::default().open();
     let mine = restored(&page);
     for item in all(mine) {
-        mine.duplicate(&item).unwrap();
+        mine.duplicate(&item, "new".to_owned()).unwrap();
         let renamed = mine.rename(&item, " a&b ").unwrap();
         assert!(mine.delete(&item).is_err(), "its slot has something else now");
         let binned = mine.delete(&renamed).unwrap();
@@ -89,7 +95,11 @@ fn a_course_keeps_the_date_on_which_it_was_first_handed_out() {
     let check = |now_ms, act: &dyn Fn(), changed_ms, handed_out_ms| {
         browser.now_ms.set(now_ms);
         act();
-        assert_eq!(mine.dates(&course()), Dates { changed_ms: Some(changed_ms), handed_out_ms }, "at {now_ms}");
+        assert_eq!(
+            mine.dates(&course()),
+            Dates { changed_ms: Some(changed_ms), handed_out_ms, based_on: None },
+            "at {now_ms}"
+        );
     };
     let query = "l=raft&v=1";
     check(1, &|| courses.save_edit("", query), 1, None);
@@ -160,9 +170,9 @@ fn a_full_list_and_a_full_browser_are_reported() {
     let page = storage.open();
     let mine = restored(&page);
     assert!(mine.has_unsaved());
-    assert_eq!(mine.export(), FILE);
+    assert_eq!(lists(mine), FILE);
     let first = &all(mine)[0];
-    assert_eq!((0..100).find_map(|_| mine.duplicate(first).err()), Some(full(EN)));
+    assert_eq!((0..100).find_map(|_| mine.duplicate(first, "new".to_owned()).err()), Some(full(EN)));
     assert_eq!(mine.items(Kind::Course).len(), 100);
 }
 
@@ -171,7 +181,7 @@ fn the_storage_and_the_file_of_0_1_6_open_whole() {
     let file = include_str!("../../../../tests/it/released/courses-0.1.6.json");
     let (old, new) =
         (Browser::with(include_str!("../../../../tests/it/released/storage-0.1.6.json")), Browser::default());
-    assert_eq!(MyCourses::new(&old.open(), EN).export(), file);
+    assert_eq!(lists(MyCourses::new(&old.open(), EN)), file);
     assert_eq!(MyCourses::new(&new.open(), EN).restore(file), Ok(Restored { added: 5, ..Restored::default() }));
     for browser in [old, new] {
         assert_eq!(
@@ -190,9 +200,12 @@ fn the_storage_and_the_file_of_0_1_7_open_whole_with_exams_dates_and_the_bin() {
     assert_eq!(restored.restore(file), Ok(Restored { added: 5, ..Restored::default() }));
     let (quiz, exam) = ("Quiz 1: 共识", "Midterm & 期中");
     assert_eq!(names(stored), [quiz, "Week 9", exam, exam, "Week 9: 指向"].join(", "));
-    assert_eq!((stored.export(), restored.export()), (file.to_owned(), file.to_owned()));
+    assert_eq!((lists(stored), lists(restored)), (file.to_owned(), file.to_owned()));
     let handed_out_ms = Some(1_798_951_623_614);
-    assert_eq!(stored.dates(&stored.items(Kind::Exam)[0]), Dates { changed_ms: handed_out_ms, handed_out_ms });
+    assert_eq!(
+        stored.dates(&stored.items(Kind::Exam)[0]),
+        Dates { changed_ms: handed_out_ms, handed_out_ms, based_on: None }
+    );
     assert_eq!(stored.changed_since_backup(), Some(0));
 
     stored.binned().iter().for_each(|(_, binned)| stored.bring_back(binned).unwrap());
@@ -208,8 +221,66 @@ fn a_printed_exam_and_its_later_draft_move_to_another_browser() {
     SavedLinks::exams(&page).save_edit(&printed, &edited);
     let moved = MyCourses::new(&other, EN);
     assert_eq!(moved.restore(&MyCourses::new(&page, EN).export()), Ok(Restored { added: 2, ..Restored::default() }));
-    moved.duplicate(&all(moved)[0]).unwrap();
+    moved.duplicate(&all(moved)[0], String::new()).unwrap();
     let copy = printed.replace("Final", "Final%20%28copy%29");
     let kept = Vec::from_iter(moved.items(Kind::Exam).into_iter().map(|it| (it.text, it.is_draft)));
     assert_eq!(kept, [(printed, false), (edited, true), (copy, true)]);
+}
+
+#[test]
+fn a_backup_keeps_dates_numbering_and_what_a_draft_is_based_on() {
+    let (browser, other) = (Browser::default(), Browser::default().open());
+    let page = browser.open();
+    let exam = |number: u64| format!("title=Final&in=en&versions=1&q=raft.vote.{number}&v=1");
+    for number in 1..=4 {
+        browser.now_ms.set(number);
+        match number {
+            2 => SavedLinks::exams(&page).save_edit(&exam(1), &exam(2)),
+            _ => SavedLinks::exams(&page).hand_out(&exam(number)),
+        }
+    }
+    let (mine, moved) = (MyCourses::new(&page, EN), MyCourses::new(&other, EN));
+    moved.restore(&mine.export()).unwrap();
+    assert_eq!(moved.export(), mine.export());
+    assert_eq!(distinct_names(&all(moved), EN), ["Final (1)", "Final (2)", "Final (3)", "Final (4)"]);
+    assert_eq!(moved.dates(&all(moved)[2]).handed_out_ms, Some(3));
+    assert_eq!(SavedLinks::exams(&other).sent_version(&exam(2)), Some(exam(1)));
+}
+
+#[test]
+fn a_copy_of_a_course_asks_for_new_passes_or_says_that_old_ones_count() {
+    for (course, copy, news) in [
+        ("own=old&quiz=raft:a.20&was=raft:b.20&l=raft&v=3", "own=new&quiz=raft:a.20&l=raft&title=", "pass it anew"),
+        ("own=old&py=raft&l=&v=1", "own=new&py=raft&", "Programs"),
+        ("l=raft&v=1", "l=raft&title=", "would count"),
+    ] {
+        let page = Browser::default().open();
+        let mine = MyCourses::new(&page, EN);
+        SavedLinks::courses(&page).hand_out(course);
+        assert!(mine.duplicate(&all(mine)[0], "new".to_owned()).unwrap().contains(news), "{course}");
+        assert!(all(mine)[1].text.starts_with(copy), "{}", all(mine)[1].text);
+    }
+}
+
+#[test]
+fn edits_of_a_sent_course_accept_its_passes_until_the_teacher_chooses_otherwise() {
+    let page = Browser::default().open();
+    let sent = "own=old&quiz=raft:a.20,b.20&l=raft&v=2";
+    SavedLinks::courses(&page).hand_out(sent);
+    let mut course = read_course(sent).unwrap();
+    let mut edit = |change: &dyn Fn(&Revision) -> Syllabus| {
+        let edited = change(&Revision::of(&course, &page).unwrap());
+        SavedLinks::courses(&page).save_edit(&course.query(), &edited.query());
+        course = edited;
+        course.query()
+    };
+    let to = |query: &'static str| move |revision: &Revision| revision.after(read_course(query).unwrap());
+    assert!(edit(&to("quiz=raft:a.20,b.20&l=raft&v=2")).contains("was-own=old&"));
+    assert_eq!(edit(&to("own=new&quiz=raft:a.20,b.20&l=raft&v=2")), sent);
+    assert!(edit(&to("own=old&quiz=raft:a.20,b.20&l=raft&title=A&v=2")).ends_with("v=2"));
+    assert_eq!(edit(&to("own=old&quiz=raft:a.20&l=raft&v=2")), "own=old&quiz=raft:a.20&was=raft:a.20,b.20&l=raft&v=3");
+    assert_eq!(edit(&|it| it.with_choice(false)), "own=old&quiz=raft:a.20&l=raft&v=2");
+    assert_eq!(edit(&to("own=old&quiz=raft:b.20&l=raft&v=2")), "own=old&quiz=raft:b.20&l=raft&v=2");
+    assert!(edit(&|it| it.with_choice(it.affects_passes())).contains("was=raft:a.20,b.20&"));
+    assert!(Revision::of(&read_course("l=retry&v=1").unwrap(), &page).is_none());
 }

@@ -136,7 +136,8 @@ impl<'a> Library<'a> {
             return Ok(Added { slot, is_new: false });
         }
         let blank = self.0.find(STORIES, &Story::default().write()).filter(|slot| !self.can_undo(*slot));
-        let slot = blank.inspect(|slot| self.amend(*slot, story)).or_else(|| self.0.add(STORIES, &story.write()));
+        let filled = blank.inspect(|slot| self.amend(*slot, &Story::default().write(), story));
+        let slot = filled.or_else(|| self.0.add(STORIES, &story.write()));
         let slot = slot.ok_or_else(|| full(lang))?;
         self.0.remove_hint(&undo_key(slot));
         Ok(Added { slot, is_new: true })
@@ -146,9 +147,10 @@ impl<'a> Library<'a> {
         self.replace(slot, &story.write());
     }
 
-    /// Saves a change that [`Self::undo`] passes over, such as a letter of the title.
-    pub fn amend(self, slot: Slot, story: &Story) {
-        self.0.write(&STORIES.id(slot), self.text(slot).as_deref(), &story.write());
+    /// Saves a change that [`Self::undo`] passes over, such as a letter of the title. `shown` is the stored text that
+    /// the teacher was looking at. Any other goes to the bin.
+    pub fn amend(self, slot: Slot, shown: &str, story: &Story) {
+        self.0.write(&STORIES.id(slot), Some(shown), &story.write());
     }
 
     /// Saves a text, and keeps the previous one for *Undo*. The old undo text is removed first, to free space for the

@@ -35,14 +35,17 @@ pub struct Props {
 pub fn SavePackage(props: &Props) -> Html {
     let lang = props.lang;
     let (is_busy, failed) = (use_state(|| false), use_state(|| None::<String>));
+    // Most teachers hand out the link, so the notes on a package appear only once one is asked for.
+    let is_wanted = use_state(|| false);
     // An LMS keeps 4,096 characters for a student, which is too little for code.
     let mut syllabus = props.syllabus.clone();
     let has_assignments = !std::mem::take(&mut syllabus.assignments).is_empty();
     let is_empty = syllabus.is_empty();
     let has_tasks = !syllabus.rules(chunks::entry, &[]).tasks.is_empty();
     let press = {
-        let (is_busy, failed) = (is_busy.setter(), failed.setter());
+        let (is_busy, failed, is_wanted) = (is_busy.setter(), failed.setter(), is_wanted.setter());
         move |_: MouseEvent| {
+            is_wanted.set(true);
             let (is_busy, failed, syllabus) = (is_busy.clone(), failed.clone(), syllabus.clone());
             is_busy.set(true);
             spawn_local(async move {
@@ -57,21 +60,21 @@ pub fn SavePackage(props: &Props) -> Html {
             <button type="button" class="btn" onclick={press} disabled={*is_busy || is_empty} data-role="package">
                 if *is_busy { { lang.pick("Packing…", "正在打包……") } } else { { lang.pick("Download for an LMS (SCORM)", "下载学习平台用的课件包（SCORM）") } }
             </button>
-            if !is_empty && !has_tasks {
+            if *is_wanted && !has_tasks {
                 <p class="quiet">{ lang.pick("This course sets no task, so its package reports no score.", "这门课程没有布置任务，所以课件包不上报成绩。") }</p>
-            } else if has_tasks {
+            } else if *is_wanted {
                 <p class="quiet" data-role="package-settings">{ lang.pick(
                     "A package reports a score from 0 to 100. In Moodle, leave “Maximum grade” at 100, “Grading method” at “Highest grade” and “Force new attempt” at “No”, and set the weight in the gradebook. Do not lower the maximum: Moodle would then give full marks for only a part of the work.",
                     "课件包上报的成绩为 0 到 100 分。在 Moodle 中，请保持“最高分”（Maximum grade）为 100，“评分方法”（Grading method）为“最高分”（Highest grade），“强制新的尝试”（Force new attempt）为“否”，权重在成绩簿中设置。请勿调低最高分，否则只完成部分任务，Moodle 也会给满分。",
                 ) }</p>
             }
-            if has_assignments {
+            if has_assignments && (*is_wanted || is_empty) {
                 <p class="quiet" data-role="package-lacks">{ lang.pick(
                     "A package leaves out the assignments in Python. Hand out the link for those.",
                     "课件包不含 Python 编程作业，这些作业请用链接布置。",
                 ) }</p>
             }
-            if classroom_url::is_out_of_reach(&site_url::site()) {
+            if *is_wanted && classroom_url::is_out_of_reach(&site_url::site()) {
                 <p class="quiet" data-role="package-reach">{ lang.pick(
                     "A package runs without this server. But the links that students share from it name this address, which other machines cannot open.",
                     "课件包的运行不需要这个服务器。但学生从中分享的链接会指向这个地址，其他设备打不开。",
@@ -98,8 +101,8 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
             "课件包由构建好的网站生成。请运行 `cargo xtask build`，再打开构建出的网站。"
         ));
     }
-    let tasks = syllabus.rules(chunks::entry, &[]).tasks;
-    if let Some(why) = refusal(&tasks, lang) {
+    let rules = syllabus.rules(chunks::entry, &[]);
+    if let Some(why) = refusal(&rules.tasks, lang) {
         return Err(why);
     }
     let load_error = |file: &str| {
@@ -127,7 +130,8 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
         "query": syllabus.query(),
         "plainQuery": syllabus.plain_query(),
         "key": syllabus.key,
-        "tasks": tasks,
+        "tasks": rules.tasks,
+        "earlierTasks": rules.earlier_tasks,
         "lang": syllabus.course.lang.unwrap_or(lang).tag(),
     });
     let course = course.to_string();

@@ -15,7 +15,7 @@ use crate::homework::check::Checked;
 use crate::homework::code::{conditions, losses};
 use crate::homework::gradebook::Gradebook;
 use crate::homework::intake::{Columns, Pile, Remedy};
-use crate::homework::marks::Marks;
+use crate::homework::marks::{Copied, Marks};
 use crate::homework::syllabus::Syllabus;
 use crate::homework::{COLUMNS, csv};
 use crate::i18n::{Lang, fill, say};
@@ -112,6 +112,7 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
     let has_no_doubts = doubts.is_empty();
     // The question stays after it is answered, so that the answer can be changed.
     let asks_shared = counts_shared.is_some() || doubts.iter().any(|doubt| doubt.remedy == Remedy::SharedRuns);
+    let has_sites = marks.findings.iter().any(|it| it.copied == Some(Copied::Site));
     let unfilled = has_list.then(|| marks.unfilled(lang)).into_iter().flatten();
     html! {
         <>
@@ -126,7 +127,7 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
             }
             { fitting.map(|course| course.view(&props.on_course, lang)) }
             if has_no_doubts {
-                { marks.copies(lang).map(|words| copies(words, counts_sites, lang)) }
+                { marks.copies(lang).map(|words| copies(words, has_sites.then_some(counts_sites), lang)) }
                 { task_bars(marked, lang) }
                 <MarksTable shown={marked.clone()} />
                 <div class="beside__list" data-role="cautions">
@@ -266,12 +267,14 @@ fn task_bars(MarkedClass { marks, briefs, .. }: &MarkedClass, lang: Lang) -> Htm
     html! { <ol class="marks__bars" tabindex="0" aria-label={lang.pick("Students with the point for each task", "各任务得分的人数")}>{ for marks.tasks.iter().enumerate().map(bar) }</ol> }
 }
 
-/// How many runs are copies, and the choice whether the site's own count.
-fn copies(words: String, counts_sites: &UseStateHandle<bool>, lang: Lang) -> Html {
+/// How many runs are copies, and the choice whether the site's own count, if there are any.
+fn copies(words: String, counts_sites: Option<&UseStateHandle<bool>>, lang: Lang) -> Html {
+    let counted = html! { <p class="notice" data-role="copies">{ words }</p> };
+    let Some(counts_sites) = counts_sites else { return counted };
     let (checked, setter) = (**counts_sites, counts_sites.setter());
     html! {
         <>
-            <p class="notice" data-role="copies">{ words }</p>
+            { counted }
             <label class="check">
                 <input type="checkbox" {checked} onchange={move |_| setter.set(!checked)} data-role="count-site" aria-describedby="help-count-site" />
                 <span>{ lang.pick("The site's own runs earn points", "网站自带的运行也计分") }</span>

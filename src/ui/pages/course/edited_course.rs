@@ -13,6 +13,7 @@ use crate::ui::browser::{chunks, site_url};
 use crate::ui::model::documents::List;
 use crate::ui::model::my_courses::document::read_course;
 use crate::ui::model::my_courses::links::SavedLinks;
+use crate::ui::model::my_courses::revision::Revision;
 use crate::ui::model::my_courses::{full, next_course};
 use crate::ui::model::teach::{View, names_course};
 use yew::prelude::*;
@@ -101,25 +102,44 @@ pub struct Editing {
     pub course: UseStateHandle<EditedCourse>,
     /// Takes the course after an edit, and saves it as a draft.
     pub edit: Callback<Syllabus>,
+    /// Like `edit`, for the choice whether earlier passes count.
+    pub accept_earlier: Callback<bool>,
     /// Saves the course as final, since students may get its link.
     pub hand_out: Callback<()>,
 }
 
 #[hook]
 pub fn use_editing() -> Editing {
-    let course = use_state(|| EditedCourse::read(&asked_query()));
+    let course = use_state(|| {
+        let course = EditedCourse::read(&asked_query());
+        let (links, query) = (SavedLinks::courses(documents()), course.syllabus.query());
+        // A quiz that this browser did not make comes from a link that students may have too.
+        if !course.syllabus.quizzes.is_empty() && links.all().all(|link| link.query != query) {
+            links.save_final(&query);
+        }
+        course
+    });
     let before = course.clone();
-    let edit = Callback::from(move |syllabus: Syllabus| {
+    let save = Callback::from(move |syllabus: Syllabus| {
         if !is_too_long(&syllabus) {
             site_url::replace(&View::Editor.address(&syllabus.query()));
             SavedLinks::courses(documents()).save_edit(&before.syllabus.query(), &syllabus.query());
         }
         before.set(EditedCourse { syllabus, left_out: before.left_out.clone(), trouble: None });
     });
+    let (edited, chosen) = (course.clone(), course.clone());
+    let edit = save.reform(move |changed| match Revision::of(&edited.syllabus, documents()) {
+        Some(revision) => revision.after(changed),
+        None => changed,
+    });
+    let accept_earlier = save.reform(move |accepts| {
+        Revision::of(&chosen.syllabus, documents())
+            .map_or_else(|| chosen.syllabus.clone(), |it| it.with_choice(accepts))
+    });
     let (query, render) = (course.syllabus.query(), use_force_update());
     let hand_out = Callback::from(move |()| {
         SavedLinks::courses(documents()).hand_out(&query);
         render.force_update();
     });
-    Editing { course, edit, hand_out }
+    Editing { course, edit, accept_earlier, hand_out }
 }

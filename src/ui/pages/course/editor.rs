@@ -28,6 +28,11 @@ pub fn Editor(props: &Props) -> Html {
     let editing = use_editing();
     let (syllabus, set) = (&editing.course.syllabus, &editing.edit);
     let chosen = syllabus.course.lessons.iter().filter_map(|it| chunks::known_id(&it.lesson));
+    // The lessons that the course had at first stand at the top, and ticking moves none.
+    let opened = use_memo((), |()| syllabus.clone());
+    let is_opened = |entry: &&lessons::Entry| opened.course.lessons.iter().any(|it| it.lesson == entry.about.id);
+    let (first, rest): (Vec<_>, Vec<_>) = chunks::entries().partition(is_opened);
+    let is_quiz = opened.rules(chunks::entry, &[]).tasks.len() == opened.quizzes.len() && !opened.quizzes.is_empty();
     let workload = use_workload(chosen.clone().collect());
     let tasks = use_words(chosen.collect(), true, lang);
     let coming = use_chunks(&[chunks::CLASS_CHUNK]);
@@ -49,15 +54,15 @@ pub fn Editor(props: &Props) -> Html {
         <div class="teach__editor">
             <div class="teach__form">
                 <a class="btn btn--link" href={View::Courses.address("")}>{ "← " }{ CourseStrings::of(lang).name }</a>
-                { head(lab.teach_course, Html::default()) }
-                <p>{ lab.teach_intro }</p>
+                { head(if is_quiz { CourseStrings::of(lang).edit_quiz } else { lab.teach_course }, Html::default()) }
+                if !is_quiz { <p>{ lab.teach_intro }</p> }
                 { words.notice() }
                 { editing.course.warning(lang) }
                 { title_field(lang, &syllabus.course, &set_course) }
                 { instructions_field(lang, syllabus, set) }
                 <section aria-labelledby="teach-lessons">
                     <h2 id="teach-lessons">{ lab.teach_lessons }</h2>
-                    <ul class="beside__list beside__lessons">{ for chunks::entries().map(lesson) }</ul>
+                    <ul class="beside__list beside__lessons">{ for first.into_iter().chain(rest).map(lesson) }</ul>
                 </section>
                 { assignments::chooser(syllabus, set, lang) }
                 { super::own_stories::chooser(syllabus, set, lang) }
@@ -153,8 +158,8 @@ fn copying(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> Html {
         }
     };
     let own = lang.pick(
-        "Give each student their own seeds. A friend's link then does not count.",
-        "给每名学生各自的种子。这样，别人的链接就不能计分。",
+        "Give each student their own seeds, which decide their runs and questions. A friend's link then does not count.",
+        "给每名学生各自的种子，他们的运行和题目由种子决定。这样，别人的链接就不能计分。",
     );
     html! {
         <fieldset data-role="copying">

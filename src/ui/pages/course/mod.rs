@@ -20,7 +20,8 @@ pub(super) mod teach;
 mod workload;
 
 use super::homework::assignments;
-use super::homework::quizzes::row as quiz_row;
+use super::homework::quizzes::{row as quiz_row, task as quiz_task};
+use super::homework::storage::adopt_earlier_progress;
 use super::homework::task_row::{TaskContext, task_row};
 use super::homework::{briefs, storage};
 use super::lesson_prose::{Words, use_words};
@@ -149,11 +150,13 @@ fn course_page(
         title => title,
     };
     let lacking = crate::quizzes::lacking(syllabus, chunks::entry);
+    adopt_earlier_progress(syllabus);
+    let rules = syllabus.rules(chunks::entry, &[]);
     let is_solved =
         |task: &String| task.split_once('/').is_some_and(|(id, task)| solved_before(id).iter().any(|it| it.id == task));
     // A SCORM package reports the score itself, so there is nothing to hand in.
     let has_solved =
-        site_url::packed_course().is_none() && syllabus.rules(chunks::entry, &[]).tasks.iter().any(is_solved);
+        site_url::packed_course().is_none() && rules.tasks.iter().chain(rules.earlier_tasks.keys()).any(is_solved);
     let entries = course.lessons.iter().filter_map(|chosen| {
         let entry = chunks::entry(&chosen.lesson)?;
         Some(lesson(chosen, entry, syllabus, words, (lang, on_hand_in)))
@@ -236,7 +239,7 @@ fn lesson(
         TaskContext { lesson: id, prose: words.of(id), solved: &solved, course: Some(query), on_hand_in, lang };
     let route = LessonRoute { course: Some(query.to_owned()), ..LessonRoute::start(id) };
     let briefs = syllabus.briefs_of(id).iter().map(|brief| briefs::row(&context, brief));
-    let quiz = syllabus.quiz_of(id).map(|quiz| quiz_row(&context, &quiz.task()));
+    let quiz = quiz_task(syllabus, id).map(|task| quiz_row(&context, &task));
     let (links, length) = stories(entry, syllabus, &route, lang);
     html! {
         <li key={id} class="beside__lesson" data-lesson={id}>

@@ -4,7 +4,7 @@ use super::lesson_editor::LessonEditor;
 use super::workload::QUIZ_MINUTES;
 use crate::homework::quiz::Quiz;
 use crate::i18n::fill;
-use crate::lessons::practice::pool_sizes;
+use crate::lessons::practice::{kind_title, pool_sizes};
 use crate::strings::QuizStrings;
 use crate::ui::model::route::{LessonRoute, PRACTICE};
 use crate::ui::pages::homework::quizzes::title;
@@ -54,15 +54,15 @@ fn kind_box(lesson: &LessonEditor, quiz: &Quiz, (kind, size): (&'static str, u32
     let others = quiz.pools.iter().filter(|(id, _)| id != kind).map(|(id, size)| (id.as_str(), *size));
     let toggled =
         Quiz::new(&quiz.lesson, &Vec::from_iter(others.chain(size_in_quiz.is_none().then_some((kind, size)))));
-    let disabled = toggled.is_none();
+    let (disabled, title) = (toggled.is_none(), kind_title(&quiz.lesson, kind, lesson.lang));
     let href = LessonRoute::start(&quiz.lesson).hash_with(&format!("{PRACTICE}={kind}"));
     html! {
         <div class="beside__choice">
             <label class="check">
                 <input type="checkbox" checked={size_in_quiz.is_some()} {disabled} onchange={toggled.map(|it| set_quiz_callback(lesson, it))} data-kind={kind} />
-                <span><code>{ kind }</code>{ " · " }{ fill(strings.pool_size, &[&size_in_quiz.unwrap_or(size).to_string()]) }</span>
+                <span>{ title }{ " · " }{ fill(strings.pool_size, &[&size_in_quiz.unwrap_or(size).to_string()]) }</span>
             </label>
-            <a class="btn btn--link" {href} target="_blank" rel="noopener" aria-label={format!("{}: {kind}", strings.examples)}>{ strings.examples }</a>
+            <a class="btn btn--link" {href} target="_blank" rel="noopener" aria-label={format!("{}: {title}", strings.examples)}>{ strings.examples }</a>
         </div>
     }
 }

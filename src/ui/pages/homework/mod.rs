@@ -103,12 +103,14 @@ pub fn Tasks(props: &Props) -> Html {
     }
 }
 
-/// The runs that solved the tasks that are shown, and the programs that passed the assignments.
+/// The runs that solved the tasks that are shown, the best attempts at failed quizzes, and the programs that passed.
 fn runs(shown: &[ShownLesson], course: Option<&Syllabus>, homework: &Homework) -> Vec<Run> {
     let runs = |id, tasks: &[&str]| kept_runs(id, solved_of(id, homework), |it| tasks.contains(&it));
     let set: Vec<&str> = assignments::set_by(course).iter().map(|it| it.id).collect();
     let of_lessons = shown.iter().flat_map(|it| runs(it.entry.about.id, &it.ids()));
-    of_lessons.chain(runs(workshop::ID, &set)).collect()
+    let failed =
+        shown.iter().flat_map(|it| it.quizzes.iter().flat_map(|task| quizzes::failed_run(it.entry.about.id, task)));
+    of_lessons.chain(failed).chain(runs(workshop::ID, &set)).collect()
 }
 
 /// A lesson's solved tasks.
@@ -159,7 +161,7 @@ fn shown(course: Option<&Syllabus>) -> Vec<ShownLesson> {
             entry,
             tasks,
             briefs: syllabus.briefs_of(&chosen.lesson).to_vec(),
-            quizzes: Vec::from_iter(syllabus.quiz_of(&chosen.lesson).map(|quiz| quiz.task())),
+            quizzes: Vec::from_iter(quizzes::task(syllabus, &chosen.lesson)),
             course: Some(query.clone()),
             is_alone: course.lessons.len() == 1,
         })

@@ -3,19 +3,40 @@
 use super::task_row::{TaskContext, hand_in_buttons};
 use crate::homework::Solved;
 use crate::homework::quiz::{AnswerSheet, PASS_MARK, is_quiz};
+use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{abouts, position};
 use crate::quizzes::fetch_score;
 use crate::strings::{QuizStrings, Strings};
-use crate::ui::browser::enrolment;
+use crate::ui::browser::{enrolment, site_url};
 use crate::ui::model::route::LessonRoute;
+use crate::ui::site::hand_in::{Run, kept_runs};
 use crate::ui::site::progress::{light, solved_before};
-use crate::ui::site::quiz_progress::is_begun;
+use crate::ui::site::quiz_progress::{best_failure, is_begun};
 use yew::prelude::*;
 
 /// The ids of the quizzes that were passed in this browser, for a page without a course.
 pub fn passed(lesson: &str) -> Vec<String> {
     solved_before(lesson).into_iter().map(|it| it.id).filter(|id| is_quiz(id)).collect()
+}
+
+/// The id under which a course's quiz is listed: that of an earlier version which the student has passed and the course
+/// accepts, or else the present one.
+pub fn task(syllabus: &Syllabus, lesson: &str) -> Option<String> {
+    let (tasks, solved) = (syllabus.quiz_tasks(lesson), solved_before(lesson));
+    let is_passed = |task: &&String| solved.iter().any(|it| it.id == **task && it.link.is_some());
+    tasks.iter().find(is_passed).or(tasks.first()).cloned()
+}
+
+/// The best attempt at a quiz that is not passed, with its score. In a package there is nothing to hand in.
+fn failed(lesson: &str, task: &str) -> Option<(usize, Solved)> {
+    let is_open = site_url::packed_course().is_none() && solved_before(lesson).iter().all(|it| it.id != task);
+    let (score, link) = best_failure(lesson, task).filter(|_| is_open)?;
+    Some((score, Solved { id: task.to_owned(), link: Some(link) }))
+}
+
+pub fn failed_run(lesson: &'static str, task: &str) -> Option<Run> {
+    kept_runs(lesson, &[failed(lesson, task)?.1], |_| true).pop()
 }
 
 pub fn title(lesson: &str, lang: Lang) -> String {
@@ -46,6 +67,10 @@ pub fn row(context: &TaskContext<'_>, task: &str) -> Html {
             if solved.is_none_or(|solved| solved.link.is_none()) {
                 <p>{ strings.terms }</p>
                 <a class="btn btn--primary" href={route.hash()} aria-label={format!("{start}. {title}")} data-role="take-quiz">{ start }</a>
+            }
+            if let Some((score, attempt)) = failed(context.lesson, task) {
+                <p class="quiet">{ fill(strings.best_failure, &[&score.to_string()]) }</p>
+                { hand_in_buttons(context, &attempt, &title) }
             }
         </li>
     }

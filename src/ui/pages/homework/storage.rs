@@ -4,10 +4,12 @@
 //! listed like one more lesson, `workshop::ID`. A course can give each student their own seeds (`enrolment::own`).
 
 use super::{assignments, quizzes};
+use crate::homework::course::Chosen;
 use crate::homework::file::Homework;
 use crate::homework::quiz::is_quiz;
 use crate::homework::seat::unsigned;
-use crate::homework::{Solved, briefs, merge};
+use crate::homework::syllabus::Syllabus;
+use crate::homework::{Solved, briefs, merge, read_kept};
 use crate::lessons::Entry;
 use crate::session::LinkError;
 use crate::ui::browser::chunks::{self, Chunk};
@@ -155,6 +157,18 @@ async fn solves(entry: &Entry, solved: &Solved) -> bool {
                 || run.stated_task().is_some_and(|task| task.id == solved.id && task.solved.is_some())
         }
         Err(error) => matches!(error, LinkError::OtherVersion(_)) && enrolment::own().is_none(),
+    }
+}
+
+/// Copies the tasks that were solved while the course had other seeds, since progress is stored by seeds.
+pub fn adopt_earlier_progress(syllabus: &Syllabus) {
+    let Some(earlier_key) = &syllabus.earlier.key else { return };
+    for Chosen { lesson, .. } in &syllabus.course.lessons {
+        let earlier = storage::get(&format!("solved.{lesson}{}", enrolment::scope_of(earlier_key.as_deref())));
+        let mut solved = solved_before(lesson);
+        if merge(&mut solved, &read_kept(&earlier.unwrap_or_default())) > 0 {
+            keep(lesson, &solved);
+        }
     }
 }
 

@@ -9,6 +9,7 @@ use crate::ui::model::my_story::library::{Added, full, name};
 use crate::ui::model::my_story::{Moment, Story, TITLE_CHARS_MAX};
 use crate::ui::site::my_story::library;
 use crate::ui::widgets::bin::BinAct;
+use std::rc::Rc;
 
 const UNDO_IN_NOTICE: &str = ".my-story__status button";
 const SELECTED_STORY: &str = ".my-story__list [aria-current]";
@@ -30,7 +31,11 @@ pub enum ListChange {
 /// A change of one story. Each number is a moment's index.
 #[derive(Clone, PartialEq)]
 pub enum Change {
-    Title(String),
+    /// `shown` is the story's stored text, as the editor last drew it.
+    Title {
+        typed: String,
+        shown: Rc<str>,
+    },
     /// Opens the form of a moment, or closes it.
     Edit(Option<usize>),
     Save(usize, Moment),
@@ -117,9 +122,9 @@ fn edit(slot: Slot, change: Change, lang: Lang) -> Option<Outcome> {
             let open = |index: usize| Some(EditedMoment { slot, index, original: story.moments.get(index)?.clone() });
             return Some(Outcome { edited: index.and_then(open), ..outcome });
         }
-        Change::Title(typed) => {
+        Change::Title { typed, shown } => {
             story.title = typed.chars().take(TITLE_CHARS_MAX).collect();
-            library().amend(slot, &story);
+            library().amend(slot, &shown, &story);
             return Some(Outcome { title: Some(typed), ..outcome });
         }
         Change::Save(index, moment) => {

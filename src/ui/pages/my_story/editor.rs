@@ -96,7 +96,11 @@ fn selected_story(slot: Slot, typed_title: Option<String>, on_list: &Callback<Li
     let story = read.clone().unwrap_or_default();
     let count = story.moments.len();
     let title = typed_title.filter(|typed| plain_line(typed) == story.title).unwrap_or(story.title.clone());
-    let typed = on.reform(|event: InputEvent| Change::Title(event.target_unchecked_into::<HtmlInputElement>().value()));
+    let shown = std::rc::Rc::<str>::from(library().text(slot).unwrap_or_default());
+    let typed = on.reform(move |event: InputEvent| Change::Title {
+        typed: event.target_unchecked_into::<HtmlInputElement>().value(),
+        shown: shown.clone(),
+    });
     let row = |(index, moment): (usize, &Moment)| html! { <MomentRow moment={moment.clone()} {slot} {index} is_last={index + 1 == count} on={&on} /> };
     html! {
         <div class="my-story__selected">

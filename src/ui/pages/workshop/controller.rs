@@ -56,6 +56,8 @@ pub enum Msg {
     Edit(String),
     /// Another program becomes the draft.
     Replace(String),
+    /// Deletes an earlier draft for good.
+    Erase(String),
     Save,
     TogglePlain,
     Run,
@@ -206,6 +208,7 @@ impl Component for Controller {
             }
             Msg::Edit(_) => {}
             Msg::Replace(source) => self.replace(ctx, source),
+            Msg::Erase(source) => self.draft.erase(documents(), &source),
             Msg::Save => self.save(ctx.props().assignment),
             Msg::TogglePlain => {
                 self.is_plain = !self.is_plain;

@@ -145,7 +145,13 @@ impl Controller {
         let earlier = (1..).zip(self.draft.earlier(documents())).map(|(place, source): (u32, String)| {
             let lines = source.lines().count();
             let words = say!(lang, "Earlier draft {place} ({lines} lines)", "较早的草稿 {place}（{lines} 行）");
-            button(ctx, "btn btn--quiet", "earlier", &words, move || Msg::Replace(source.clone()))
+            let (erased, erase) = (source.clone(), say!(lang, "Delete draft {place} for good", "彻底删除草稿 {place}"));
+            html! {
+                <div class="beside__row">
+                    { button(ctx, "btn btn--quiet", "earlier", &words, move || Msg::Replace(source.clone())) }
+                    { button(ctx, "btn btn--quiet btn--danger", "erase-earlier", &erase, move || Msg::Erase(erased.clone())) }
+                </div>
+            }
         });
         html! {
             <>

@@ -29,13 +29,13 @@ impl ExamEditor {
                 <div class="beside__row">
                     { button("print", say!(lang, "Print the exam", "打印试卷"), Message::Print(Part::Questions)) }
                     { button("print-key", say!(lang, "Print the key", "打印参考答案"), Message::Print(Part::Key)) }
-                    { button("save-exam", say!(lang, "Save the exam", "保存试卷"), Message::SavePaper(Part::Questions)) }
-                    { button("save-key", say!(lang, "Save the key", "保存参考答案"), Message::SavePaper(Part::Key)) }
+                    { button("save-exam", say!(lang, "Download the exam", "下载试卷"), Message::SavePaper(Part::Questions)) }
+                    { button("save-key", say!(lang, "Download the key", "下载参考答案"), Message::SavePaper(Part::Key)) }
                 </div>
                 <h2>{ lang.pick("For Moodle", "Moodle 题库") }</h2>
                 <div class="beside__row">
-                    { button("save-bank", say!(lang, "Save all versions’ questions ({chosen})", "保存各套试卷的题目（{chosen}）"), Message::SaveBank(Scope::Chosen)) }
-                    { button("save-pools", say!(lang, "Save the whole pools ({all})", "保存所选题型的完整题库（{all}）"), Message::SaveBank(Scope::WholePools)) }
+                    { button("save-bank", say!(lang, "Download all versions’ questions ({chosen})", "下载各套试卷的题目（{chosen}）"), Message::SaveBank(Scope::Chosen)) }
+                    { button("save-pools", say!(lang, "Download the whole pools ({all})", "下载所选题型的完整题库（{all}）"), Message::SaveBank(Scope::WholePools)) }
                     <small class="quiet">{ lang.pick(
                         "Import the file into a question bank, as Moodle XML. We have not yet tried that in a real Moodle.",
                         "请以 Moodle XML 格式把文件导入题库。我们还没有在真实的 Moodle 中试过。",

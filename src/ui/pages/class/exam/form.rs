@@ -2,7 +2,7 @@
 
 use super::{Edit, ExamEditor, Message};
 use crate::exams::catalog::Pool;
-use crate::exams::{GUIDE, QUESTIONS_MAX, TITLE_CHARS_MAX, VERSIONS_MAX};
+use crate::exams::{QUESTIONS_MAX, TITLE_CHARS_MAX, VERSIONS_MAX};
 use crate::i18n::{Lang, say};
 use crate::lessons;
 use crate::session::About;
@@ -82,18 +82,13 @@ impl ExamEditor {
         }
     }
 
-    /// A kind has no title, so one of its questions describes it.
     fn kind(&self, index: usize, pool: &Pool, ctx: &Context<Self>) -> Html {
         let lang = ctx.props().lang;
         let on = ctx.link().callback(move |count| Message::Edit(Edit::Count { pool: index, count }));
-        let label = match pool.kind {
-            GUIDE => say!(lang, "Fixed questions from the teacher guide", "教师指南中的固定题目"),
-            _ => say!(lang, "Like “{}”", "例如“{}”", pool.entries[0].item(lang).summary),
-        };
         html! {
             <label class="exam__kind" data-kind={pool.kind}>
                 { select("count", numbers(0..=self.exam.count_max(pool)), self.exam.count(pool), on) }
-                <span>{ label }</span>
+                <span>{ pool.title.get(lang) }</span>
             </label>
         }
     }

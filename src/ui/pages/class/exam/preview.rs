@@ -42,12 +42,7 @@ impl ExamEditor {
         let repeated = exam.rows.iter().filter(|row| exam.repeats(row, &self.catalog)).count();
         let replaced = self.replaced.map(|row| {
             let item = self.catalog.pool(&exam.rows[row]).entry(&exam.rows[row].names[self.version]).item(lang);
-            say!(
-                lang,
-                "Replaced with: {}",
-                "已换成：{}",
-                item.origin.as_ref().map_or(item.summary.as_str(), |it| it.case_title)
-            )
+            say!(lang, "Replaced with: {}", "已换成：{}", item.title)
         });
         html! {
             <>
@@ -75,10 +70,10 @@ impl ExamEditor {
     fn remarks(&self, paper: &Paper, position: usize, index: usize, ctx: &Context<Self>) -> Html {
         let (lang, row) = (ctx.props().lang, &self.exam.rows[index]);
         let pool = self.catalog.pool(row);
-        let origin = pool.entry(&row.names[self.version]).item(lang).origin.as_ref();
+        let item = pool.entry(&row.names[self.version]).item(lang);
         let disabled = self.exam.count(pool) == pool.entries.len();
         let notes = [
-            origin.map(|it| it.case_title),
+            item.origin.as_ref().map(|_| item.title),
             (row.kind == GUIDE).then_some(lang.pick("The same in every version", "各套试卷中都相同")),
             self.exam.repeats(row, &self.catalog).then_some(lang.pick("Repeats in some versions", "在几套试卷中重复")),
             disabled.then_some(lang.pick("No other question of this kind is left", "这一题型已没有别的题目")),

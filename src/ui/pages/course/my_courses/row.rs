@@ -14,6 +14,7 @@ use crate::ui::model::my_courses::links::SavedLinks;
 use crate::ui::model::my_story::{editor_address, presenting_address};
 use crate::ui::model::teach::View;
 use crate::ui::pages::course::course_link::course_hash;
+use crate::ui::pages::course::edited_course::new_key;
 use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::dropdown::Dropdown;
 use crate::ui::widgets::hand_out::HandOut;
@@ -139,8 +140,7 @@ impl Props {
     fn menu(&self, state: UseStateSetter<State>) -> Html {
         let lang = self.lang;
         let (strings, title) = (CourseStrings::of(lang), self.item.name(lang));
-        let duplicate = self
-            .on_click(move |item| Outcome::of(mine(lang).duplicate(item).map(|name| fill(strings.added, &[&name]))));
+        let duplicate = self.on_click(move |item| Outcome::of(mine(lang).duplicate(item, new_key())));
         let rename = move |_| state.set(State::Renaming(title.clone()));
         let delete = self.on_click(move |item| {
             let deleted = mine(lang).delete(item);

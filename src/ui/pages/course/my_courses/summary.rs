@@ -14,6 +14,9 @@ use crate::ui::model::stories::is_offered;
 use crate::ui::pages::homework::briefs;
 use js_sys::{Date, JSON};
 
+/// How many versions' codes the row of an exam shows.
+const CODES_MAX: usize = 4;
+
 /// `None` for a count of 0.
 pub fn counted(count: usize, one: &str, many: &str) -> Option<String> {
     (count > 0).then(|| fill(if count == 1 { one } else { many }, &[&count.to_string()]))
@@ -43,7 +46,9 @@ fn exam_details(exam: &Exam, lang: Lang) -> String {
         .lessons()
         .into_iter()
         .map(|id| lessons::position(id).map_or(id, |at| lessons::abouts()[at].title.get(lang)));
-    format!("{} · {questions}{comma}{versions}", Vec::from_iter(titles).join(comma))
+    let codes = Vec::from_iter((0..exam.versions.min(CODES_MAX)).map(|version| exam.code(version))).join(" ");
+    let more = if exam.versions > CODES_MAX { " …" } else { "" };
+    format!("{} · {questions}{comma}{versions} · {codes}{more}", Vec::from_iter(titles).join(comma))
 }
 
 pub fn course_details(syllabus: &Syllabus, lang: Lang) -> String {
