@@ -397,7 +397,7 @@ pub(super) struct GradeArgs {
     /// The result is CSV on standard output: name, task, solved (yes or no), why, steps of the run,
     /// faults used (with counts), hash of the run at the moment that the link shows. A submission that
     /// cannot be graded gets a row with the reason. A file with nothing to grade is named on standard error, and the exit status
-    /// is then 2. If it is unclear whose some work is, no marks are printed, and the exit status is 2 too.
+    /// is then 2. If it is unclear whose some work is, the marks that depend on it are left out, and the exit status is 2 too.
     #[arg(value_name = "SUBMISSIONS", required = true)]
     pub files: Vec<PathBuf>,
     /// The course's link. It says which tasks count, and whether each student has their own seeds.
@@ -435,6 +435,9 @@ pub(super) struct GradeArgs {
     /// Give no points for such runs.
     #[arg(long, conflicts_with = "count_shared_runs")]
     pub ignore_shared_runs: bool,
+    /// Count all who give this ID as one student, whatever names they typed. It may be given several times.
+    #[arg(long, value_name = "ID")]
+    pub same_student: Vec<String>,
     /// The seeds on which programs are checked, including A but not B.
     #[arg(long, value_name = "A..B", allow_hyphen_values = true, value_parser = parse_seeds,
           default_value = CHECKED_SEEDS.as_str())]

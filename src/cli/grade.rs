@@ -1,7 +1,7 @@
 //! `netsplit grade`: replays every submission and reports which ones solve their task.
 //!
 //! The files are read into a `Pile` of hand-ins, each hand-in is replayed, and the results become `Marks`. A *doubt* is
-//! something that the teacher must settle, such as whose work a file is. While there is one, no marks are printed.
+//! something that the teacher must settle, such as whose work a file is. The marks that it may change are not printed.
 
 use super::args::GradeArgs;
 use super::input;
@@ -45,6 +45,7 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
     let mut rules = syllabus.rules(lessons::find, &checked);
     rules.counts_sites = args.count_site_runs;
     rules.counts_shared = (args.count_shared_runs || args.ignore_shared_runs).then_some(args.count_shared_runs);
+    rules.same_students.clone_from(&args.same_student);
     let marks = Marks::of(&pile.students, &checked, &rules, class_list.as_ref(), lang());
     let (column_to_fill, wants_marks) = (class_list.as_ref().zip(column), args.marks || column.is_some());
     let scale = column_to_fill
@@ -53,7 +54,7 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
     doubts.extend(scale.clone().err());
     let mut account = marks.account(&pile, lang());
     // Marks of half the hand-ins, or of the wrong students, would look like the right ones.
-    if let Some(scale) = scale.ok().filter(|_| !wants_marks || is_all_replayed && doubts.is_empty()) {
+    if let Some(scale) = scale.ok().filter(|_| !wants_marks || is_all_replayed && marks.are_usable(&doubts)) {
         let unfilled = class_list.iter().flat_map(|_| marks.unfilled(lang()));
         let cells = column_to_fill.map(|(class_list, column)| class_list.cautions(column, &marks, &scale, lang()));
         let cautions = [marks.cautions(lang()), cells.unwrap_or_default()].concat();
@@ -75,11 +76,7 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
     }
     doubts.iter().take(DOUBTS_SHOWN).for_each(|doubt| warn(&marks::doubt_words(doubt)));
     if wants_marks && !doubts.is_empty() {
-        account += &say!(
-            " No marks were printed. Points to settle first: {}.",
-            "没有输出成绩：还有 {} 处需要先弄清楚。",
-            doubts.len()
-        );
+        account += &marks::withheld_words(&marks, &doubts);
     }
     warn(&account);
     Ok(match is_all_read && losses.is_empty() && doubts.is_empty() {

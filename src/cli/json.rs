@@ -76,7 +76,7 @@
 //!
 //! `grade`: `engine`, `solved`, `submissions[]` of `name`, `task`, `solved`, `why`, `steps`, `faults`, `digest`, `file`,
 //! `copied` (`site`, `class`, or null). With `--marks`: `tasks[]`, `students[]` of `name`, `id`, `points[]` (1, 0, or
-//! null where nothing was handed in), `total`, `notes[]`. If programs were handed in, there is also `programs` of
+//! null where nothing was handed in or the point is not known), `total` (null while a doubt concerns the student), `notes[]`. If programs were handed in, there is also `programs` of
 //! `language`, `from`, `to`, and their submissions have `property` and `link` (of the failure, or else of the program).
 //!
 //! `lin`: `file`, `model`, `verdict` (`linearizable`, `not-linearizable`, `gave-up`), `events`, `operations`, `pending`,

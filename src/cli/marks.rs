@@ -78,6 +78,12 @@ pub(super) fn gradebook(args: &GradeArgs) -> Result<(Option<Gradebook>, Option<u
 /// Describes an ambiguity that blocks the marks, and names the option that settles it.
 pub(super) fn doubt_words(doubt: &Doubt) -> String {
     let words = doubt.in_full(lang());
+    if let Some(id) = &doubt.shared_id {
+        return say!(
+            "{words}. If they are one student, give --same-student {id}. Put the right ID into the file if they are not",
+            "{words}。如果是同一名学生，请加上 --same-student {id}；否则请把正确的学号写进文件"
+        );
+    }
     match doubt.remedy {
         Remedy::Columns(_) => say!(
             "{words}. Name them with --name-column and --id-column, or give the class with --roster",
@@ -97,14 +103,28 @@ pub(super) fn doubt_words(doubt: &Doubt) -> String {
     }
 }
 
+/// Says which marks these doubts have kept back.
+pub(super) fn withheld_words(marks: &Marks, doubts: &[Doubt]) -> String {
+    let count = doubts.len();
+    match marks.are_usable(doubts) {
+        true => say!(
+            " Some students have no marks yet. Points to settle: {count}.",
+            "部分学生暂无成绩：还有 {count} 处需要弄清楚。"
+        ),
+        false => say!(
+            " No marks were printed. Points to settle first: {count}.",
+            "没有输出成绩：还有 {count} 处需要先弄清楚。"
+        ),
+    }
+}
+
 pub(super) fn as_json(marks: &Marks, scale: Option<&Scale>) -> Value {
     let students = marks.marks.iter().map(|mark| {
-        let points = mark.hand_ins.iter();
-        let points = points.map(|at| at.map(|at| u8::from(marks.findings[at].counts)));
+        let points = mark.hand_ins.iter().map(|at| marks.point(mark, (*at)?));
         let mut value = json!({ "name": mark.name,
             "id": mark.id,
             "points": points.collect::<Vec<_>>(),
-            "total": mark.total,
+            "total": (!mark.is_withheld).then_some(mark.total),
             "notes": mark.notes, });
         if let Some(scale) = scale {
             value["grade"] = json!(scale.grade(mark, marks).and_then(|it| it.parse::<f64>().ok()));

@@ -91,6 +91,12 @@ export default {
     assert.deepEqual(netsplit('grade', lines, '--course', edited, '--marks').json.students.map((it) => it.total), [1, 0]);
     const fetched = await page.evaluate(() => performance.getEntriesByType('resource').map((it) => it.name).join(' '));
     assert.doesNotMatch(fetched, /raft-practice/, 'the thread has graded, and not the page');
+    const again = await written('again.txt', `${line.replace('Ada (s1)', 'Ada L (s1)')}\n`);
+    await page.locator('[data-role=grading] input[type=file]').first().setInputFiles(again);
+    await page.click('[data-role=same-student]');
+    await page.locator('[data-role=doubts]').waitFor({ state: 'detached' });
+    assert.deepEqual(await page.locator('.marks__total').allTextContents(), ['1', '0']);
+    assert.ok(await page.evaluate(() => !globalThis.dispatchEvent(new Event('beforeunload', { cancelable: true }))), 'a reload asks first');
     await go(hashOf(review));
     assert.equal(await shown(page, 1), first);
     assert.equal(await page.textContent('.practice__feedback strong'), 'Not quite.');

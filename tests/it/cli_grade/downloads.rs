@@ -58,6 +58,12 @@ impl Printed {
         self
     }
 
+    /// Checks that a doubt withholds some marks. In `expect`, those students have nothing after their name and its space.
+    #[track_caller]
+    pub fn totals_with_doubt(self, expect: &str, why: &str) -> Self {
+        self.totals_with_loss(expect).assert_stderr(why).assert_stderr("Some students have no marks yet")
+    }
+
     /// Checks that there are no marks, and why.
     #[track_caller]
     pub fn assert_stops(self, why: &str) -> Self {
@@ -117,10 +123,17 @@ fn groups_drafts_and_the_anonymous_are_named() {
 }
 
 #[test]
-fn a_gradebook_that_cannot_tell_who_is_who_is_not_filled() {
+fn a_gradebook_is_not_filled_for_students_whom_it_cannot_tell_apart() {
     for book in ["gradebook.csv", "made/gradebook-short-ids.csv"] {
-        moodle(&format!("hw1-folders.zip --into {book} --column 7 --max 10")).assert_stops("grading worksheet");
+        let printed = moodle(&format!("hw1-folders.zip --into {book} --column 7 --max 10"));
+        let rows =
+            |text: &str| Vec::from_iter(text.lines().filter(|row| row.contains("Sam")).map(|row| row.replace('"', "")));
+        let filled = Vec::from_iter(printed.rows.iter().map(|row| row.join(","))).join("\n");
+        assert_eq!(rows(&filled), rows(&fs::read_to_string(format!("{CASES}/moodle/{book}")).unwrap()));
+        assert!(filled.contains(",7.50,") && printed.status == Some(2), "{filled}");
+        printed.assert_stderr("grading worksheet");
     }
+    moodle("group-swap.zip --into gradebook.csv --column 7 --max 10").assert_stops("grading worksheet");
     moodle("hw1-folders.zip --into draft-worksheet.csv").assert_stops("worksheet of the same assignment");
     moodle("group-swap.zip --into hw1-worksheet.csv").assert_stops("worksheet of the same assignment");
 }

@@ -163,7 +163,10 @@ fn with_own_seeds_only_a_students_own_runs_count() {
     // Ed and Flo give the same ID, and nothing shows whose it is.
     let class = download(&texts);
     let asked = Printed::grade(&["-", "--course", OWN_SEEDS_COURSE, "--marks"], &class);
-    asked.assert_stops("several students give the ID s5: Ed, Flo. Only its owner");
+    asked.totals_with_doubt(
+        "Ada 1; Bo 0; Cy 0; Di 0; Ed ; Flo ",
+        "several students give the ID s5: Ed, Flo. Only its owner",
+    );
     let sheet = "Identifier,Full name,Email address,Grade\nParticipant 7005,Ed,s5@example.org,\nParticipant 7006,Flo,s6@example.org,\n";
     let sheet = folder("own-seeds", &[("sheet.csv", sheet)]) + "/sheet.csv";
     let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--into", &sheet], &class);
@@ -182,6 +185,49 @@ fn two_typed_names_with_one_id_get_a_question_unless_no_point_depends_on_it() {
     assert!(found.contains("\nAda (s1),s1,1,") && found.contains("\nCy (s3),s3,0,"), "{found}");
     let (found, _) = marks(&["--course", COURSE, "--marks"], both.as_bytes());
     assert_eq!(found.matches(",s1,1,,1,").count(), 2, "{found}");
+}
+
+#[test]
+fn one_student_under_two_names_blocks_nobody_and_is_joined_on_request() {
+    let class = own_line("Ada", "s1") + &own_line("Finn Tabs", "s6") + &own_line("Finn", "S6");
+    for course in [OWN_SEEDS_COURSE, COURSE] {
+        let graded =
+            |more: &[&str]| Printed::grade(&[&["-", "--course", course, "--marks"], more].concat(), class.as_bytes());
+        graded(&[]).totals_with_doubt("Ada (s1) 1; Finn (S6) ; Finn Tabs (s6) ", "--same-student s6");
+        graded(&["--same-student", "S6"]).totals("Ada (s1) 1; Finn Tabs (s6) 1");
+    }
+    let table = format!("Name,Student ID,Link\nFinn,s6,?run={}\nJo,s6,?run={}\n", run(5), run(6));
+    Printed::grade(&["-", "--course", COURSE, "--marks", "--same-student", "s6"], table.as_bytes()).totals("Finn 1");
+}
+
+#[test]
+fn the_hand_ins_show_which_columns_of_a_roster_hold_ids_and_names() {
+    let graded = |lines: &str, roster: &str| {
+        let roster = folder("given-ids", &[("list.csv", roster)]) + "/list.csv";
+        Printed::grade(&["-", "--course", OWN_SEEDS_COURSE, "--marks", "--roster", &roster], lines.as_bytes())
+    };
+    let class = own_line("Mara Quill", "0041201") + &own_line("Bob Brandt", "0041202");
+    for (titles, row) in [
+        ("Section,PID,Student,Email\n", "A00,00ID,NAME,ID@example.edu"),
+        ("Name,ID,Email\n", "NAME,00ID,xID@example.edu"),
+        ("Student,Name,Email\n", "00ID,NAME,xID@example.edu"),
+        ("Name,Student ID\n", "NAME,ID"),
+        ("Name,Login,Email\n", "NAME,ID,xID@example.edu"),
+        ("", "00ID,NAME,MAJOR"),
+        ("", "MAJOR,NAME,ID"),
+    ] {
+        let students =
+            [("41201", "Mara Quill", "Physics"), ("41202", "Robert Brandt", "Law"), ("41203", "Lea Okafor", "Art")];
+        let rows =
+            students.map(|(id, name, major)| row.replace("ID", id).replace("NAME", name).replace("MAJOR", major));
+        let roster = titles.to_owned() + &rows.join("\n");
+        graded(&class, &roster).totals("Lea Okafor 0; Mara Quill 1; Robert Brandt 1");
+        let borrowed = own_line("Mara Quill", "0041201") + &own_line("Robert Brandt", "0041203");
+        let expect = "Lea Okafor ; Mara Quill 1; Robert Brandt ; Robert Brandt (0041203) ";
+        graded(&borrowed, &roster).totals_with_doubt(expect, "one student's ID and another's name");
+    }
+    graded(&class, "student id,major\n0041201,Physics\n0041202,Law\n")
+        .totals("Bob Brandt (0041202) 1; Mara Quill (0041201) 1");
 }
 
 #[test]

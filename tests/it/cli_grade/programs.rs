@@ -168,6 +168,11 @@ fn the_interpreter_is_needed_only_for_code() {
     assert!(stderr.contains(&format!("bo: {why}")), "{stderr}");
     assert!(!stderr.contains("programs were checked"), "{stderr}");
     assert_eq!(output.status.code(), Some(2));
+
+    let args = ["grade", "-", "--marks", "--max", "10", "--course", "py=raft&l=raft:two-terms&v=1"];
+    let marks = run_with_stdin(program().args(args).env("NETSPLIT_PYTHON", "none"), &download);
+    let row = text(&marks.stdout).lines().last().unwrap();
+    assert!(row.starts_with("bo,,,,0,") && row.contains("not checked") && row.ends_with(','), "{row}");
 }
 
 #[test]

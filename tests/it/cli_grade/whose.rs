@@ -63,11 +63,12 @@ fn a_roster_finds_its_students_on_any_platform() {
 fn what_a_roster_leaves_open_gets_no_marks() {
     let roster = csv_file("open-roster", CLASS);
     let assert_stops = |files: &[(&str, &str)], why| marks(zip_of(files), &["--roster", &roster]).assert_stops(why);
-    assert_stops(
-        &[("Sam Sample.txt", "@1"), ("s101.txt", "@2")],
-        "fits several students: Sam Sample (s102), Sam Sample (s103)",
-    );
-    assert_stops(&[("sam.sample.txt", "@1"), ("s101.txt", "@2")], "fits several students");
+    for file in ["Sam Sample.txt", "sam.sample.txt"] {
+        marks(zip_of(&[(file, "@1"), ("s101.txt", "@2")]), &["--roster", &roster]).totals_with_doubt(
+            &format!("Ada Example 1; Sam Sample ; Sam Sample ; standard input/{file} ; 伟 张 0"),
+            "fits several students: Sam Sample (s102), Sam Sample (s103)",
+        );
+    }
     assert_stops(&[("a.txt", "张伟 (s101),raft/two-terms,@1")], "one student's ID and another's name");
     assert_stops(
         &[("s1011.txt", "@1"), ("b.txt", "Ada Example (s999),raft/two-terms,@2")],
@@ -291,7 +292,10 @@ fn a_roster_weighs_what_points_to_several_students() {
     let graded = |files: &[(&str, &str)]| marks(zip_of(files), &["--roster", &roster]);
     graded(&[("Group 1/ada.txt", "@1"), ("Group 1/bo.txt", "@2"), ("x.md", "Bo Sample,@2")])
         .totals("Ada Example 1; Bo Sample 1; Cy Tester 0");
-    graded(&[("Ada Example/hw_1015.txt", "@1"), ("7002.txt", "@2")]).assert_stops("fits several students");
+    graded(&[("Ada Example/hw_1015.txt", "@1"), ("7002.txt", "@2")]).totals_with_doubt(
+        "Ada Example ; Bo Sample 1; Cy Tester ; standard input/Ada Example/hw_1015.txt ",
+        "fits several students",
+    );
     graded(&[("7002/a.txt", "Ada Example,@1"), ("1015/a.txt", "Cy,@2")])
         .totals("Ada Example 0; Bo Sample 1; Cy Tester 1");
     let longer = [("Eve Ada Example_1_assignsubmission_a.txt", "@1"), ("Bo Sample_2_assignsubmission_a.txt", "@2")];

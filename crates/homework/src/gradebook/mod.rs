@@ -10,12 +10,14 @@ pub use crate::marks::scale::Scale;
 
 use crate::hand_in::Student;
 use crate::hand_in::columns::{Column, column, is_like_id, is_like_name, is_mail, is_rounded, numbered, rounded_words};
+use crate::identity::given::Given;
 use crate::identity::listed::{self, Listed};
 use crate::intake::guess_words;
 use crate::marks::{Marks, Rules};
 use crate::replay::check::Checked;
 use engine::i18n::{Lang, say};
 use sheet::Sheet;
+use std::collections::BTreeMap;
 
 /// The largest gradebook, in bytes.
 pub const BYTES_MAX: usize = 8 << 20;
@@ -29,7 +31,11 @@ pub struct Gradebook {
     sheet: Sheet,
     /// The index of the header among the sheet's records.
     header: usize,
+    /// False for a roster that begins with its first student.
+    has_titles: bool,
     pub(crate) students: Vec<Listed>,
+    /// The rosters that were joined to it.
+    rosters: Vec<Gradebook>,
 }
 
 impl Gradebook {
@@ -47,7 +53,26 @@ impl Gradebook {
     #[must_use]
     pub fn with_roster(mut self, roster: &Self) -> Self {
         listed::enrich(&mut self.students, &roster.students);
+        self.rosters.push(roster.clone());
         self
+    }
+
+    fn read_students(&self, given: &Given) -> Vec<Listed> {
+        let records = &self.sheet.records;
+        match records.get(self.header).filter(|_| self.has_titles) {
+            Some(titles) => listed::students(titles, records, self.header + 1, given),
+            None => listed::students(&[], records, 0, given),
+        }
+    }
+
+    /// The same rows as `students`, read again with what the hand-ins show about the columns.
+    fn students_for(&self, given: &Given) -> Vec<Listed> {
+        let mut again = BTreeMap::from_iter(self.read_students(given).into_iter().map(|it| (it.record, it)));
+        let mut students =
+            Vec::from_iter(self.students.iter().map(|it| again.remove(&it.record).unwrap_or_else(|| it.clone())));
+        self.rosters.iter().for_each(|roster| listed::enrich(&mut students, &roster.students_for(given)));
+        given.add_other_spellings(&mut students);
+        students
     }
 
     fn parse(bytes: &[u8], is_roster: bool, lang: Lang) -> Result<Self, String> {
@@ -75,13 +100,10 @@ impl Gradebook {
         let is_student = |cells: &Vec<String>| {
             has_id(cells) || !records.iter().any(has_id) && cells.iter().all(|it| is_like_name(it.trim()))
         };
-        let header = header_row.unwrap_or(0);
-        // A roster may have no header, and begin with its first student.
-        let students = match records.first() {
-            Some(first) if header_row.is_none() && is_roster && is_student(first) => listed::students(&[], records, 0),
-            Some(_) => listed::students(&records[header], records, header + 1),
-            None => Vec::new(),
-        };
+        let has_titles = header_row.is_some() || !is_roster || !records.first().is_some_and(is_student);
+        let book =
+            Self { header: header_row.unwrap_or(0), has_titles, sheet, students: Vec::new(), rosters: Vec::new() };
+        let students = book.read_students(&Given::default());
         if students.is_empty() {
             return Err(say!(
                 lang,
@@ -92,7 +114,7 @@ impl Gradebook {
         if let Some(id) = students.iter().flat_map(|it| &it.ids).find(|id| is_rounded(id)) {
             return Err(rounded_words(id, lang));
         }
-        Ok(Self { sheet, header, students })
+        Ok(Self { students, ..book })
     }
 
     /// The titles of its columns.
@@ -152,6 +174,7 @@ impl Gradebook {
 impl Marks {
     /// Judges the hand-ins of these students. A gradebook or a roster tells whose each is.
     pub fn of(students: &[Student], checked: &[Checked], rules: &Rules, book: Option<&Gradebook>, lang: Lang) -> Self {
-        Self::of_listed(students, checked, rules, book.map(|book| book.students.as_slice()), lang)
+        let list = book.map(|book| book.students_for(&Given::of(students)));
+        Self::of_listed(students, checked, rules, list.as_deref(), lang)
     }
 }

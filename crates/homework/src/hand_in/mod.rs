@@ -62,7 +62,7 @@ pub(crate) struct Source {
     pub lack: Option<String>,
 }
 
-/// Something that must be settled before there are marks.
+/// Something that must be settled before all students have marks.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Doubt {
@@ -70,6 +70,12 @@ pub struct Doubt {
     pub words: String,
     /// What settles it.
     pub remedy: Remedy,
+    /// Whether it concerns only some students, whose marks are withheld. The others' marks hold.
+    #[doc(hidden)]
+    pub is_local: bool,
+    /// An ID that stands beside several names. The teacher can settle the doubt by saying that they are one student's.
+    #[doc(hidden)]
+    pub shared_id: Option<String>,
 }
 
 impl Doubt {
@@ -84,7 +90,11 @@ impl Doubt {
     }
 
     pub(crate) fn new(words: &str, remedy: Remedy) -> Self {
-        Self { words: words.replace(char::is_control, " "), remedy }
+        Self { words: words.replace(char::is_control, " "), remedy, is_local: false, shared_id: None }
+    }
+
+    pub(crate) fn local(self, shared_id: Option<&str>) -> Self {
+        Self { is_local: true, shared_id: shared_id.map(str::to_owned), ..self }
     }
 }
 

@@ -7,7 +7,7 @@ use super::clues;
 use super::folders::{self, Work};
 use super::listed::{Listed, group_parts};
 use super::roster::{By, Fit, Roster, Rows};
-use crate::hand_in::names::{with_local_part, words_of};
+use crate::hand_in::names::{are_alike, with_local_part, words_of};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Doubt, Remedy, Source, Student};
 use crate::seat::{plain_id, signed, unsigned};
@@ -29,6 +29,8 @@ pub struct Author<'a> {
     pub ids: BTreeSet<&'a str>,
     /// The IDs that they typed, as in `Ada (s101)`, each with whether the typed name is their own.
     pub signed: BTreeMap<String, bool>,
+    /// Whether it is in doubt whose some of their work is.
+    pub is_doubtful: bool,
 }
 
 /// The authors of all hand-ins, matched against the roster `listed`, which may be empty.
@@ -37,6 +39,8 @@ pub struct Class<'a> {
     pub doubts: Vec<Doubt>,
     /// The indexes of the doubts in `Pile::doubts` that the roster has not settled.
     pub unsettled: BTreeSet<usize>,
+    /// The rows that the work of a local doubt may belong to.
+    pub doubtful_rows: Rows,
     /// `author_indexes[student][source]` is an index into `authors`.
     pub author_indexes: Vec<Vec<usize>>,
     /// For each row that names a folder with work, a path in that folder.
@@ -46,7 +50,8 @@ pub struct Class<'a> {
 }
 
 impl<'a> Class<'a> {
-    pub fn new(students: &'a [Student], listed: &'a [Listed], lang: Lang) -> Self {
+    /// Those who only typed their names, with one of the IDs `same_students`, become one author.
+    pub fn new(students: &'a [Student], listed: &'a [Listed], same_students: &BTreeSet<String>, lang: Lang) -> Self {
         let roster = (!listed.is_empty()).then(|| Roster::new(listed, students));
         let mut work = match_sources(students, roster.as_ref());
         let (doubts, named_paths) = roster.map(|roster| folders::share(&roster, &mut work, lang)).unwrap_or_default();
@@ -54,6 +59,7 @@ impl<'a> Class<'a> {
             authors: Vec::new(),
             doubts,
             unsettled: BTreeSet::new(),
+            doubtful_rows: Rows::new(),
             author_indexes: vec![Vec::new(); students.len()],
             named_paths,
             listed,
@@ -61,9 +67,19 @@ impl<'a> Class<'a> {
         };
         // An author is keyed by roster rows (`Ok`), or without a match by the student's index (`Err`).
         let mut index_by_key = BTreeMap::<Result<Rows, usize>, usize>::new();
+        let mut first_with_id = BTreeMap::new();
         for Work { at, student, source, fit } in work {
+            let same_id = student.signed.keys().chain(&student.ids).find(|id| same_students.contains(*id));
+            let first = same_id
+                .filter(|_| student.basis == Basis::Typed)
+                .map_or(at, |id| *first_with_id.entry(id).or_insert(at));
+            let is_doubtful = match fit {
+                Fit::Found(..) => false,
+                Fit::Nobody => source.doubt.is_some() && same_id.is_none(),
+                Fit::Several(_) | Fit::Mixed(_) => true,
+            };
             let (rows, by) = class.rows_or_doubt(student, source, fit).unzip();
-            let author_index = *index_by_key.entry(rows.clone().ok_or(at)).or_insert(class.authors.len());
+            let author_index = *index_by_key.entry(rows.clone().ok_or(first)).or_insert(class.authors.len());
             if author_index == class.authors.len() {
                 let rows = rows.unwrap_or_default();
                 let row = rows
@@ -79,8 +95,10 @@ impl<'a> Class<'a> {
                     sources,
                     ids: BTreeSet::new(),
                     signed: BTreeMap::new(),
+                    is_doubtful: false,
                 });
             }
+            class.authors[author_index].is_doubtful |= is_doubtful;
             class.join(author_index, student, source);
             class.author_indexes[at].push(author_index);
         }
@@ -121,6 +139,13 @@ impl<'a> Class<'a> {
     /// The rows of a clear match, and how they were found. An ambiguous match adds a doubt instead.
     fn rows_or_doubt(&mut self, student: &Student, source: &Source, fit: Fit) -> Option<(Rows, By)> {
         let (lang, who) = (self.lang, &student.name);
+        let mut is_local = false;
+        if let Fit::Several(rows) | Fit::Mixed(rows) = &fit {
+            self.doubtful_rows.extend(rows);
+            // Work from Moodle under a name that none of these has is a group's. The list then lacks everybody's groups.
+            let is_namesake = |row: &usize| are_alike(unsigned(who).0, &self.listed[*row].name);
+            is_local = student.basis != Basis::Moodle || rows.iter().any(is_namesake);
+        }
         let names = |rows: Rows| self.names(&rows);
         let (why, remedy) = match fit {
             Fit::Found(rows, By::Group)
@@ -170,7 +195,7 @@ impl<'a> Class<'a> {
             ),
         };
         let path = &source.path;
-        self.doubts.push(Doubt::new(&say!(lang, "{path}: {why}", "{path}：{why}"), remedy));
+        self.doubts.push(Doubt { is_local, ..Doubt::new(&say!(lang, "{path}: {why}", "{path}：{why}"), remedy) });
         None
     }
 

@@ -4,6 +4,7 @@
 //! headings, are dropped. Moodle's grading worksheet is a special case: its rows begin like "Participant 7001".
 
 use super::folders::may_title_groups;
+use super::given::Given;
 use super::groups::TITLES;
 use super::name_index::NameIndex;
 use super::roster::{Rows, is_distinctive};
@@ -61,8 +62,8 @@ impl Listed {
 }
 
 /// The students in the records from `first` on. Without titles, each column is told by its cells.
-pub fn students(titles: &[String], records: &[Vec<String>], first: usize) -> Vec<Listed> {
-    let kinds = kinds(titles, &records[first.min(records.len())..]);
+pub fn students(titles: &[String], records: &[Vec<String>], first: usize, given: &Given) -> Vec<Listed> {
+    let (kinds, id_columns) = kinds(titles, &records[first.min(records.len())..], given);
     let parse_rows = |is_moodle| -> Vec<Listed> {
         let rows = (first..records.len()).filter(|at| records[*at] != titles);
         rows.filter_map(|at| parse_row(&kinds, &records[at], at, is_moodle)).collect()
@@ -92,6 +93,11 @@ pub fn students(titles: &[String], records: &[Vec<String>], first: usize) -> Vec
             it.may_be_remark = it.id().is_none();
             !it.may_be_remark || is_like_name(&it.name) && !is_heading(&it.name)
         });
+    }
+    for student in &mut students {
+        // A platform's number stays that, even if students have typed it.
+        let is_typed_number = id_columns.iter().any(|at| kinds[*at] == Some(Column::Number));
+        student.number.iter().filter(|_| is_typed_number).for_each(|id| kit::add_once(&mut student.ids, id.clone()));
     }
     mark_merged(&mut students);
     for (at, kind) in kinds.iter().enumerate() {
@@ -162,8 +168,9 @@ pub fn group_parts(list: &str) -> impl Iterator<Item = &str> {
     list.split([',', ';']).map(str::trim).filter(|it| !it.is_empty())
 }
 
-/// What each column holds. Where no title shows the IDs or the names, the cells do.
-fn kinds(titles: &[String], rows: &[Vec<String>]) -> Vec<Option<Column>> {
+/// What each column holds, and which columns the `given` IDs have shown to hold IDs. Where no title shows the IDs or the
+/// names, the cells do.
+fn kinds(titles: &[String], rows: &[Vec<String>], given: &Given) -> (Vec<Option<Column>>, Vec<usize>) {
     let mut kinds: Vec<Option<Column>> = titles.iter().map(|title| column(title)).collect();
     kinds.resize(rows.iter().map(Vec::len).max().unwrap_or(0).max(titles.len()), None);
     // The shares of the rows that make a column one of a kind, as (numerator, denominator).
@@ -191,6 +198,10 @@ fn kinds(titles: &[String], rows: &[Vec<String>]) -> Vec<Option<Column>> {
             _ => {}
         }
     }
+    let id_columns = given.id_columns(&kinds, rows);
+    for at in &id_columns {
+        kinds[*at] = kinds[*at].filter(|kind| *kind == Column::Number).or(Some(Column::Id));
+    }
     let unknown = |kinds: &[Option<Column>]| (0..kinds.len()).filter(|at| kinds[*at].is_none()).collect::<Vec<_>>();
     if !kinds.contains(&Some(Column::Id)) && !kinds.contains(&Some(Column::Number)) {
         let found = unknown(&kinds).into_iter().find(|at| holds(*at, is_like_id, MOST));
@@ -200,12 +211,12 @@ fn kinds(titles: &[String], rows: &[Vec<String>]) -> Vec<Option<Column>> {
     }
     let has_names = [Column::Name, Column::FirstName, Column::LastName].iter().any(|kind| kinds.contains(&Some(*kind)));
     if !has_names && (titles.is_empty() || kinds.contains(&Some(Column::Id))) {
-        let found: Vec<usize> =
-            unknown(&kinds).into_iter().filter(|at| holds(*at, is_like_name, MANY)).take(2).collect();
+        let candidates = unknown(&kinds).into_iter().filter(|at| holds(*at, is_like_name, MANY));
+        let found = given.name_columns(candidates.collect(), rows);
         // A name may span two adjacent columns. Both count as first names, which are joined in their order.
         found.iter().filter(|at| **at <= found[0] + 1).for_each(|at| kinds[*at] = Some(Column::FirstName));
     }
-    kinds
+    (kinds, id_columns)
 }
 
 /// The number in Moodle's "Participant 7001", in any language.

@@ -109,6 +109,14 @@ impl Sorting<'_> {
         self.pile.doubts.push(Doubt::new(&say!(self.lang, "{path}: {why}", "{path}：{why}"), remedy));
     }
 
+    /// Like [`Self::doubt`], for one that leaves the marks of other students alone.
+    fn local_doubt(&mut self, about: &[usize], why: &str, remedy: Remedy, shared_id: Option<&str>) {
+        let count = self.pile.doubts.len();
+        self.doubt(about, why, remedy);
+        let new = self.pile.doubts.split_off(count);
+        self.pile.doubts.extend(new.into_iter().map(|doubt| doubt.local(shared_id)));
+    }
+
     fn typed_names(&self, group: &[usize]) -> BTreeSet<String> {
         let names = group.iter().map(|at| self.raw_hand_ins[*at].name.to_lowercase());
         names.filter(|name| !name.is_empty()).collect()
@@ -195,13 +203,13 @@ impl Sorting<'_> {
                 group.iter().filter_map(|at| self.raw_hand_ins[*at].who.as_ref()).filter(|who| !who.name.is_empty());
             let Some(first) = all.next() else { continue };
             if let Some(other) = all.find(|who| are_apart(&first.name, &who.name)) {
-                let (id, names) = (&first.ids[0], quoted([&first.name, &other.name].into_iter()));
+                let (id, names) = (first.ids[0].clone(), quoted([&first.name, &other.name].into_iter()));
                 let why = say!(
                     self.lang,
                     "the ID {id} stands beside several names: {names}",
                     "标识 {id} 对应着多个姓名：{names}"
                 );
-                self.doubt(&group, &why, Remedy::Correction);
+                self.local_doubt(&group, &why, Remedy::Correction, Some(&id));
             }
         }
     }
@@ -273,7 +281,7 @@ impl Sorting<'_> {
                 doubts.push((group, why));
             }
         }
-        doubts.iter().for_each(|(group, why)| self.doubt(group, why, Remedy::Roster));
+        doubts.iter().for_each(|(group, why)| self.local_doubt(group, why, Remedy::Roster, None));
     }
 
     /// One folder with all programs may be a student's, or the place where the teacher saved everybody's.

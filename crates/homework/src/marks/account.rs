@@ -20,7 +20,10 @@ impl Marks {
 
     /// The files of this pile that were read and skipped, the students, and how they were recognised.
     pub fn account(&self, pile: &Pile, lang: Lang) -> String {
-        let ((all, skipped), students) = (pile.counts, self.marks.iter().filter(|mark| !mark.is_absent).count());
+        let ((all, skipped), students) = (
+            pile.counts,
+            self.marks.iter().filter(|mark| !mark.is_absent && (mark.has_work || !mark.is_withheld)).count(),
+        );
         let read = all - skipped;
         let counts = say!(
             lang,

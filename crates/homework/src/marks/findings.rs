@@ -5,12 +5,12 @@
 
 use super::other_course::Misfit;
 use super::{Copied, Finding, Rules};
-use crate::hand_in::names::{agrees, with_local_part};
+use crate::hand_in::names::{agrees, are_apart, with_local_part};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Doubt, Remedy, Student};
 use crate::identity::class::{Author, Class, OTHERS_NAMED};
 use crate::replay::check::Checked;
-use crate::seat::{Seat, plain_id, unsigned_retyped};
+use crate::seat::{Seat, plain_id, unsigned, unsigned_retyped};
 use engine::i18n::say;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -132,15 +132,38 @@ impl Class<'_> {
                 copied,
                 remark: (!remarks.is_empty()).then(|| remarks.join(self.lang.pick("; ", "；"))),
                 is_program: hand_in.is_program,
+                is_unchecked: hand_in.is_unchecked,
                 misfit: is_unset.then_some(Misfit::Task).or((is_foreign == Some(true)).then_some(Misfit::Seed)),
             }
         };
         checked.iter().map(finding).collect()
     }
 
-    /// A doubt for each ID whose owner is unknown, if a point depends on it.
-    pub fn contested_ids(&self, checked: &[Checked], rules: &Rules) -> Vec<Doubt> {
-        let Some(seats) = rules.key.as_ref().map(|key| self.seats(key)) else { return Vec::new() };
+    /// Adds a doubt for each ID that several authors give, if a point depends on it.
+    pub fn doubt_shared_ids(&mut self, checked: &[Checked], rules: &Rules) {
+        let ids = match &rules.key {
+            Some(key) => self.contested_ids(key, checked, rules),
+            None => self.ids_with_similar_names(),
+        };
+        for id in ids {
+            self.doubts.push(self.contested(&id, rules));
+            self.authors.iter_mut().for_each(|author| author.is_doubtful |= author.signed.contains_key(&id));
+        }
+    }
+
+    /// The IDs that were typed beside names which may be one student's, whose points would be split between two rows.
+    fn ids_with_similar_names(&self) -> BTreeSet<String> {
+        let mut first_names = BTreeMap::new();
+        let unlisted = self.authors.iter().filter(|it| it.student.basis == Basis::Typed && it.rows.is_empty());
+        let signatures = unlisted.flat_map(|author| author.signed.keys().map(|id| (id, unsigned(author.name).0)));
+        let similar =
+            signatures.filter(|(id, name)| first_names.insert(*id, *name).is_some_and(|other| !are_apart(name, other)));
+        similar.map(|(id, _)| id.clone()).collect()
+    }
+
+    /// The IDs whose owner is unknown, and whose seeds a run has.
+    fn contested_ids(&self, key: &str, checked: &[Checked], rules: &Rules) -> BTreeSet<String> {
+        let seats = self.seats(key);
         let mut ids = BTreeSet::new();
         for hand_in in
             checked.iter().filter(|hand_in| hand_in.grade.solved && !hand_in.is_program && !rules.leaves_out(hand_in))
@@ -150,24 +173,29 @@ impl Class<'_> {
             if let Some((_, id, Owner::Unknown)) = seats[author].known.iter().find(|(seat, ..)| seat.has(hand_in.seed))
                 && !self.has_listed_id(&self.authors[author])
             {
-                ids.insert(*id);
+                ids.insert((*id).to_owned());
             }
         }
-        ids.into_iter().map(|id| self.contested(id)).collect()
+        ids
     }
 
-    fn contested(&self, id: &str) -> Doubt {
+    fn contested(&self, id: &str, rules: &Rules) -> Doubt {
         let signers = Vec::from_iter(self.authors.iter().filter(|author| author.signed.contains_key(id)));
         let names =
             Vec::from_iter(signers.iter().take(OTHERS_NAMED).map(|it| it.name)).join(self.lang.pick(", ", "、"));
-        let words = say!(
-            self.lang,
-            "several students give the ID {id}: {names}. Only its owner earns points with its seeds, and a roster with the students' IDs shows who that is",
-            "有多名学生填写了学号 {id}：{names}。只有学号的主人才能用它的种子得分，而带学号的名单可以表明谁是主人"
-        );
+        let words = match rules.key {
+            Some(_) => say!(
+                self.lang,
+                "several students give the ID {id}: {names}. Only its owner earns points with its seeds, and a roster with the students' IDs shows who that is",
+                "有多名学生填写了学号 {id}：{names}。只有学号的主人才能用它的种子得分，而带学号的名单可以表明谁是主人"
+            ),
+            None => {
+                say!(self.lang, "the ID {id} stands beside several names: {names}", "标识 {id} 对应着多个姓名：{names}")
+            }
+        };
         // A typed name beside another's ID would contradict any roster.
         let are_typed = signers.iter().all(|author| author.student.basis == Basis::Typed);
-        Doubt::new(&words, if are_typed { Remedy::Correction } else { Remedy::Roster })
+        Doubt::new(&words, if are_typed { Remedy::Correction } else { Remedy::Roster }).local(are_typed.then_some(id))
     }
 
     /// Whether the roster has an ID for this author, other than a mail address.

@@ -9,6 +9,7 @@ mod findings;
 mod other_course;
 mod question;
 pub(crate) mod scale;
+mod table;
 
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Doubt, Pile, Remedy, Student};
@@ -18,11 +19,9 @@ use crate::identity::roster::By;
 use crate::quiz::is_quiz;
 use crate::replay::check::Checked;
 use crate::replay::grade::Grade;
-use crate::seat::signed;
-use crate::syntax::csv;
+use crate::seat::{plain_id, signed, unsigned};
 use engine::i18n::{Lang, say};
 use other_course::Misfit;
-use scale::Scale;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -44,6 +43,9 @@ pub struct Rules {
     /// Whether a run earns points if it may have come with the question; `None` until the teacher has decided.
     #[doc(hidden)]
     pub counts_shared: Option<bool>,
+    /// The IDs that the teacher has said to be one student's, whatever names stand beside them.
+    #[doc(hidden)]
+    pub same_students: Vec<String>,
     /// The tasks of the course's earlier versions that count, each with the task that has replaced it.
     #[doc(hidden)]
     pub earlier_tasks: BTreeMap<String, String>,
@@ -87,6 +89,7 @@ pub struct Finding {
     /// What the teacher should know about whose run it is.
     pub remark: Option<String>,
     pub(crate) is_program: bool,
+    pub(crate) is_unchecked: bool,
     pub(crate) misfit: Option<Misfit>,
 }
 
@@ -133,6 +136,9 @@ pub struct Mark {
     pub is_absent: bool,
     /// The student's row in the gradebook.
     pub row: Option<usize>,
+    /// Whether a doubt concerns the student, so that their points and total are not to be used.
+    #[doc(hidden)]
+    pub is_withheld: bool,
     /// Whether anything of the student's could be graded.
     pub(crate) has_work: bool,
     /// Whether the notes say that the total may be wrong.
@@ -151,6 +157,7 @@ impl Mark {
             notes: Vec::new(),
             is_absent: false,
             row,
+            is_withheld: false,
             has_work: false,
             is_unsure: false,
             unset_tasks: BTreeSet::new(),
@@ -239,6 +246,7 @@ pub struct Marks {
     doubts: Vec<Doubt>,
     /// The indexes of the doubts in `Pile::doubts` that the roster has not settled.
     unsettled: BTreeSet<usize>,
+    same_students: BTreeSet<String>,
 }
 
 impl Marks {
@@ -251,14 +259,18 @@ impl Marks {
         lang: Lang,
     ) -> Self {
         let (listed, checked) = (list.unwrap_or_default(), &*rules.with_present_tasks(checked));
-        let mut class = Class::new(students, listed, lang);
+        let same_students = BTreeSet::from_iter(rules.same_students.iter().map(|id| plain_id(id)));
+        let mut class = Class::new(students, listed, &same_students, lang);
         class.add_retyped_ids(students, checked, rules);
+        let has_matched_clearly = class.doubts.is_empty();
+        class.doubt_shared_ids(checked, rules);
         let mut findings = class.findings(checked, rules);
         let (of_question, unclear_runs) = question::discount(&class, checked, rules, &mut findings);
         let mut all = Self {
             tasks: rules.tasks.clone(),
             findings,
             of_question,
+            same_students,
             package_tasks: rules.tasks.iter().filter(|task| task.split('/').next() != Some(workshop::ID)).count(),
             is_of_package: !checked.is_empty()
                 && checked.iter().all(|it| students[it.student].sources[it.source].is_of_package),
@@ -269,10 +281,8 @@ impl Marks {
             *all.ways.entry(author.by.ok_or(author.student.basis)).or_default() += 1;
         }
         let is_wrong_roster =
-            list.is_some() && !checked.is_empty() && class.doubts.is_empty() && all.ways.keys().all(Result::is_err);
-        let contested = class.contested_ids(checked, rules);
+            list.is_some() && !checked.is_empty() && has_matched_clearly && all.ways.keys().all(Result::is_err);
         (all.doubts, all.unsettled) = (class.doubts, class.unsettled);
-        all.doubts.extend(contested);
         all.doubts.extend(is_wrong_roster.then(|| nobody_matches(students, lang)));
         all.doubts.extend(unclear_runs);
         all
@@ -314,13 +324,18 @@ impl Marks {
         }
         for (mark, authors) in marks.iter_mut().zip(&authors) {
             mark.sum_up(authors, mark.row.map(|row| &listed[row]), (checked, self), lang);
-            mark.is_absent = authors.is_empty();
-            if mark.is_absent {
+            mark.is_withheld = authors.iter().any(|it| it.is_doubtful)
+                || mark.row.is_some_and(|row| class.doubtful_rows.contains(&row));
+            mark.is_absent = authors.is_empty() && !mark.is_withheld;
+            if mark.is_withheld {
+                mark.notes =
+                    vec![say!(lang, "no marks yet: it is unclear whose some work is", "暂无成绩：有作业不清楚属于谁")];
+            } else if mark.is_absent {
                 let path = mark.row.and_then(|row| class.named_paths.get(&row)).copied();
                 mark.note_absence(path, lang);
             }
             mark.notes.extend(
-                (!listed.is_empty() && mark.row.is_none())
+                (!listed.is_empty() && mark.row.is_none() && !mark.is_withheld)
                     .then(|| say!(lang, "not found in the gradebook", "在成绩册中找不到")),
             );
             if let Some(author) = authors.first().filter(|_| mark.name.is_empty()) {
@@ -342,7 +357,10 @@ impl Marks {
 
     /// Takes a hand-in for a student's task, if it is the best so far.
     fn keep_if_best(&self, mark: &mut Mark, checked: &[Checked], at: usize) {
-        let rank = |at: usize| (self.findings[at].counts, checked[at].grade.solved, self.findings[at].remark.is_none());
+        let rank = |at: usize| {
+            let Finding { counts, is_unchecked, ref remark, .. } = self.findings[at];
+            (counts, is_unchecked, checked[at].grade.solved, remark.is_none())
+        };
         let hand_in = &checked[at];
         mark.has_work = true;
         match self.tasks.iter().position(|task| Some(task) == hand_in.task.as_ref()) {
@@ -359,40 +377,26 @@ impl Marks {
 
     /// What is unclear about whose the work in this pile is. While there is anything, the marks are not to be used.
     pub fn doubts(&self, pile: &Pile) -> Vec<Doubt> {
-        self.unsettled.iter().filter_map(|at| pile.doubts.get(*at)).chain(&self.doubts).cloned().collect()
+        let is_open = |doubt: &&Doubt| doubt.shared_id.as_ref().is_none_or(|id| !self.same_students.contains(id));
+        self.unsettled
+            .iter()
+            .filter_map(|at| pile.doubts.get(*at))
+            .filter(is_open)
+            .chain(&self.doubts)
+            .cloned()
+            .collect()
+    }
+
+    /// Whether there are marks to use in spite of these doubts: those of the students whom none concerns.
+    #[doc(hidden)]
+    pub fn are_usable(&self, doubts: &[Doubt]) -> bool {
+        let has_marks = self.marks.iter().any(|mark| mark.has_work && !mark.is_withheld);
+        doubts.iter().all(|doubt| doubt.is_local && has_marks)
     }
 
     /// How many tasks the full mark takes. A package has no programs.
     pub(crate) fn out_of(&self) -> usize {
         if self.is_of_package { self.package_tasks } else { self.tasks.len() }
-    }
-
-    /// The marks as CSV, with a byte order mark for Excel: name, ID, a column for each task, total and notes.
-    pub fn csv(&self) -> String {
-        self.csv_with(None)
-    }
-
-    /// Like [`Self::csv`], with a last column `grade` if there is a scale.
-    pub fn csv_with(&self, scale: Option<&Scale>) -> String {
-        let tasks = self.tasks.iter().map(String::as_str);
-        let head = ["name", "id"].into_iter().chain(tasks).chain(["total", "notes"]).chain(scale.map(|_| "grade"));
-        let mut text = format!("\u{feff}{}\n", csv(head));
-        for mark in &self.marks {
-            let points = mark.hand_ins.iter().map(|at| match at {
-                Some(at) if self.findings[*at].counts => "1",
-                Some(_) => "0",
-                None => "",
-            });
-            let (total, notes) = (mark.total.to_string(), mark.notes.join(" | "));
-            let grade = scale.map(|scale| scale.grade(mark, self).unwrap_or_default());
-            text += &csv([&*mark.name, &mark.id]
-                .into_iter()
-                .chain(points)
-                .chain([&*total, &notes])
-                .chain(grade.as_deref()));
-            text.push('\n');
-        }
-        text
     }
 
     /// With a gradebook: who handed in nothing, and who is not in it. Neither gets a mark there.
@@ -405,17 +409,19 @@ impl Marks {
         };
         let absent = names(|mark| mark.is_absent && !mark.is_unsure)
             .map(|names| say!(lang, "Handed in nothing: {names}", "没有提交：{names}"));
-        let unmatched = names(|mark| mark.row.is_none())
+        let unmatched = names(|mark| mark.row.is_none() && !mark.is_withheld)
             .map(|names| say!(lang, "Not found in the gradebook by an ID: {names}", "按标识在成绩册中找不到：{names}"));
         absent.into_iter().chain(unmatched).collect()
     }
 
     /// A student's name, with the ID if another has that name too.
-    pub(crate) fn full_name(&self, mark: &Mark) -> String {
+    #[doc(hidden)]
+    pub fn full_name(&self, mark: &Mark) -> String {
         let first = self.marks.partition_point(|other| other.name.to_lowercase() < mark.name.to_lowercase());
         let mut namesakes =
             self.marks[first..].iter().take_while(|other| other.name.to_lowercase() == mark.name.to_lowercase());
         match !mark.id.is_empty()
+            && unsigned(&mark.name).1.is_none()
             && (mark.name.is_empty()
                 || namesakes.any(|other| other.id != mark.id && other.row.is_some() == mark.row.is_some()))
         {

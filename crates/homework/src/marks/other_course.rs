@@ -59,8 +59,9 @@ impl Mark {
 impl Marks {
     /// Says so if some students have no point, and their work looks like that for another course.
     pub(super) fn other_course_caution(&self, lang: Lang) -> Option<String> {
-        let without_points =
-            Vec::from_iter(self.marks.iter().filter(|mark| mark.total == 0 && !mark.unset_tasks.is_empty()));
+        let without_points = Vec::from_iter(
+            self.marks.iter().filter(|mark| !mark.is_withheld && mark.total == 0 && !mark.unset_tasks.is_empty()),
+        );
         if !without_points.is_empty() {
             let tasks = task_list(&without_points.iter().flat_map(|mark| mark.unset_tasks.clone()).collect(), lang);
             let count = without_points.len();

@@ -57,13 +57,14 @@ impl Scale {
         }
     }
 
-    /// A student's grade, unless nothing of theirs could be graded.
+    /// A student's grade, unless nothing of theirs could be graded, or one of their points is not known.
     pub fn grade(&self, mark: &Mark, marks: &Marks) -> Option<String> {
         let tasks = f64::from(u32::try_from(marks.out_of().max(1)).unwrap_or(u32::MAX));
         let grade = self
             .maximum
             .map_or_else(|| mark.total.to_string(), |most| format!("{:.2}", f64::from(mark.total) * most / tasks));
-        mark.has_work.then(|| if self.has_comma { grade.replace('.', ",") } else { grade })
+        let is_known = !mark.is_withheld && mark.hand_ins.iter().flatten().all(|at| marks.point(mark, *at).is_some());
+        (mark.has_work && is_known).then(|| if self.has_comma { grade.replace('.', ",") } else { grade })
     }
 
     /// The scale in a sentence.

@@ -15,6 +15,7 @@ use crate::i18n::{Lang, fill, say};
 use crate::strings::LabStrings;
 use crate::ui::browser::focus::focus_on;
 use crate::ui::lab::thread::{OF_CLASS, Thread, Word};
+use gloo_events::{EventListener, EventListenerOptions};
 use std::cell::{Cell, RefCell};
 use std::ops::Range;
 use std::rc::Rc;
@@ -34,6 +35,13 @@ const RUNS_MAX: u64 = 100_000;
 thread_local! {
     /// The last files and their results, for a teacher who looks at another page and comes back.
     static LAST: RefCell<Option<(GradingInput, Rc<Graded>)>> = const { RefCell::new(None) };
+    /// Set while there are files, which a reload would clear. The browser then asks first.
+    static LEAVING: Cell<Option<EventListener>> = const { Cell::new(None) };
+}
+
+fn ask_before_leaving() -> Option<EventListener> {
+    let (window, options) = (web_sys::window()?, EventListenerOptions::enable_prevent_default());
+    Some(EventListener::new_with_options(&window, "beforeunload", options, Event::prevent_default))
 }
 
 #[derive(PartialEq, Properties)]
@@ -183,6 +191,9 @@ impl Component for Grading {
     fn destroy(&mut self, _: &Context<Self>) {
         // Stops any grading in the page.
         self.round.set(self.round.get() + 1);
+        if LAST.with_borrow(Option::is_none) {
+            LEAVING.take();
+        }
     }
 }
 
@@ -219,6 +230,7 @@ impl Grading {
         // A total of 0 means that the files are still being read.
         self.counts = (!given.is_empty()).then_some((0, 0));
         LAST.take();
+        LEAVING.set((!given.is_empty()).then(ask_before_leaving).flatten());
         self.notes.clear();
         if given.is_empty() {
             return;

@@ -1,7 +1,7 @@
 //! The marks of a class: where it got stuck, a row for each student, and the files to take away.
 //!
 //! - A *finding* is the verdict on one hand-in. It `counts` if it earns the task's point.
-//! - A *doubt* is a problem such as work that matches no student. No marks are shown until all doubts are settled.
+//! - A *doubt* is a problem such as work that matches no student. The marks that it may change are not shown.
 //! - A *gradebook* is a learning platform's export, into which the marks are filled. A *roster* only lists the class.
 //!   Both are read as a [`Gradebook`].
 //! - A *shared run* is a link that may come from the teacher's question, and not from a student's answer.
@@ -22,6 +22,8 @@ use crate::i18n::{Lang, fill, say};
 use crate::strings::LabStrings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::download::save;
+use crate::ui::browser::focus::focus_on;
+use gloo_timers::callback::Timeout;
 use std::ops::Range;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -64,6 +66,8 @@ struct Choices {
     counts_sites: UseStateHandle<bool>,
     /// Whether runs that may have been part of the question earn points. `None` until the teacher decides.
     counts_shared: UseStateHandle<Option<bool>>,
+    /// The IDs for which the teacher has pressed *Same student*.
+    same_students: UseStateHandle<Vec<String>>,
     book: UseStateHandle<ClassListFile>,
     roster: UseStateHandle<ClassListFile>,
 }
@@ -73,12 +77,14 @@ pub fn Results(props: &Props) -> Html {
     let choices = Choices {
         counts_sites: use_state(|| false),
         counts_shared: use_state(|| None),
+        same_students: use_state(Vec::new),
         book: use_state(|| None),
         roster: use_state(|| None),
     };
     let mut rules = props.syllabus.rules(chunks::entry, props.graded.as_ref().map_or(&[], |graded| &graded.checked));
     rules.counts_sites = *choices.counts_sites;
     rules.counts_shared = *choices.counts_shared;
+    rules.same_students.clone_from(&choices.same_students);
     let lists = [&choices.book, &choices.roster].map(chosen_list);
     let dependencies = (props.graded.clone(), rules, lists, props.syllabus.briefs.clone(), props.lang);
     let marking = use_memo(dependencies, |(graded, rules, lists, briefs, lang)| {
@@ -100,7 +106,7 @@ fn chosen_list(book: &UseStateHandle<ClassListFile>) -> Option<Rc<(String, Grade
 
 fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>, choices: &Choices) -> Html {
     let (lang, lab, graded) = (props.lang, LabStrings::of(props.lang), &marked.graded);
-    let Choices { counts_sites, counts_shared, book, roster } = choices;
+    let Choices { counts_sites, counts_shared, same_students, book, roster } = choices;
     let gradebook = chosen_list(book);
     let has_list = gradebook.is_some() || chosen_list(roster).is_some();
     let marks = &marked.marks;
@@ -109,7 +115,7 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
     // The sentence gives the replayed, all and solved hand-ins. By now all are replayed.
     let counts = [total, total, solved].map(|count| count.to_string());
     let doubts = marks.doubts(&graded.pile);
-    let has_no_doubts = doubts.is_empty();
+    let has_marks = marks.are_usable(&doubts);
     // The question stays after it is answered, so that the answer can be changed.
     let asks_shared = counts_shared.is_some() || doubts.iter().any(|doubt| doubt.remedy == Remedy::SharedRuns);
     let has_sites = marks.findings.iter().any(|it| it.copied == Some(Copied::Site));
@@ -126,21 +132,23 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
                 ) }</p>
             }
             { fitting.map(|course| course.view(&props.on_course, lang)) }
-            if has_no_doubts {
+            if !doubts.is_empty() {
+                <Settling {doubts} {has_marks} on_same_student={toggle(same_students)} on_columns={&props.on_columns} {lang} />
+            }
+            { joined_students(same_students, lang) }
+            if has_marks {
                 { marks.copies(lang).map(|words| copies(words, has_sites.then_some(counts_sites), lang)) }
                 { task_bars(marked, lang) }
                 <MarksTable shown={marked.clone()} />
                 <div class="beside__list" data-role="cautions">
                     { for marks.cautions(lang).into_iter().chain(unfilled).map(|words| html! { <p class="notice">{ words }</p> }) }
                 </div>
-            } else {
-                <Settling {doubts} on_columns={&props.on_columns} {lang} />
             }
             if asks_shared {
                 { shared_runs(counts_shared, lang) }
             }
-            { lists_row(has_no_doubts.then_some(marked), book, roster, lang) }
-            if let Some(book) = gradebook.filter(|_| has_no_doubts) {
+            { lists_row(has_marks.then_some(marked), book, roster, lang) }
+            if let Some(book) = gradebook.filter(|_| has_marks) {
                 <Filling key={&*book.0} book={book.clone()} shown={marked.clone()} />
             }
             <details>
@@ -152,6 +160,33 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
             </details>
         </>
     }
+}
+
+/// Adds an ID to the list, or takes it out again. The pressed button goes, so the focus moves to the one that replaces it.
+fn toggle(ids: &UseStateHandle<Vec<String>>) -> Callback<String> {
+    let ids = ids.clone();
+    Callback::from(move |id: String| {
+        let others = ids.iter().filter(|it| **it != id).cloned();
+        ids.set(others.chain((!ids.contains(&id)).then(|| id.clone())).collect());
+        Timeout::new(0, || focus_on("[data-role=same-student], [data-role=two-students]")).forget();
+    })
+}
+
+/// The IDs that count as one student each, with a way back.
+fn joined_students(ids: &UseStateHandle<Vec<String>>, lang: Lang) -> Html {
+    let row = |id: &String| {
+        let (words, id) = (
+            say!(lang, "All who give the ID {id} count as one student.", "填写学号 {id} 的人都算作同一名学生。"),
+            id.clone(),
+        );
+        html! {
+            <p class="beside__row">
+                { words }
+                <button type="button" class="btn btn--quiet" data-role="two-students" onclick={toggle(ids).reform(move |_| id.clone())}>{ lang.pick("Undo", "撤销") }</button>
+            </p>
+        }
+    };
+    html! { <>{ for ids.iter().map(row) }</> }
 }
 
 fn save_on_click(
@@ -253,8 +288,12 @@ fn class_list_reader(
 fn task_bars(MarkedClass { marks, briefs, .. }: &MarkedClass, lang: Lang) -> Html {
     let all = marks.marks.len();
     let bar = |(column, task): (usize, &String)| {
-        let best = marks.marks.iter().filter_map(|mark| mark.hand_ins[column]);
-        let count = best.filter(|at| marks.findings[*at].counts).count();
+        let count = marks
+            .marks
+            .iter()
+            .filter_map(|mark| marks.point(mark, mark.hand_ins[column]?))
+            .filter(|it| *it == 1)
+            .count();
         let title = task_title(task, briefs, lang);
         html! {
             <li data-task={task.clone()}>

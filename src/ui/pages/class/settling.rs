@@ -1,4 +1,4 @@
-//! Shown instead of the marks while some work cannot be matched to a student. It lists each problem (a `Doubt`) with
+//! Shown while some work cannot be matched to a student: above the other marks, or instead of all. It lists each problem (a `Doubt`) with
 //! its remedy, and lets the teacher say which columns hold names and IDs.
 
 use crate::homework::intake::{Columns, Doubt, Remedy};
@@ -12,6 +12,10 @@ const DOUBTS_SHOWN: usize = 8;
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub doubts: Vec<Doubt>,
+    /// Whether the students whom no doubt concerns have their marks.
+    pub has_marks: bool,
+    /// Takes an ID whose several names are one student's.
+    pub on_same_student: Callback<String>,
     /// Reads the files again, with these columns.
     pub on_columns: Callback<Columns>,
     pub lang: Lang,
@@ -22,6 +26,17 @@ pub fn Settling(props: &Props) -> Html {
     let (lang, count) = (props.lang, props.doubts.len());
     let notice = |doubt: &Doubt| {
         let words = &doubt.words;
+        if let Some(id) = doubt.shared_id.clone() {
+            return html! {
+                <div class="notice notice--bad marks__other">
+                    <p>{ say!(lang,
+                        "{words}. If they are two students, put the right ID into the file.",
+                        "{words}。如果是两名学生，请把正确的学号写进文件。") }</p>
+                    <button type="button" class="btn" data-role="same-student" aria-label={say!(lang, "Same student: {id}", "是同一名学生：{id}")}
+                        onclick={props.on_same_student.reform(move |_| id.clone())}>{ lang.pick("Same student", "是同一名学生") }</button>
+                </div>
+            };
+        }
         let words = match doubt.remedy {
             Remedy::Columns(_) => {
                 say!(lang, "{words}. Choose them below, or choose a roster.", "{words}。请在下面选择，或选择一份名单。")
@@ -40,10 +55,22 @@ pub fn Settling(props: &Props) -> Html {
         Remedy::Columns(titles) if !titles.is_empty() => Some(titles.clone()),
         _ => None,
     });
+    let heading = match props.has_marks {
+        true => say!(
+            lang,
+            "Some students have no marks yet. Points to settle: {count}.",
+            "部分学生暂无成绩：有 {count} 处需要弄清楚。"
+        ),
+        false => say!(
+            lang,
+            "There are no marks yet. Points to settle first: {count}.",
+            "暂时还没有成绩：有 {count} 处需要先弄清楚。"
+        ),
+    };
     html! {
         <div class="beside__list" data-role="doubts">
             <div class="beside__list" role="alert">
-                <p><strong>{ say!(lang, "There are no marks yet. Points to settle first: {count}.", "暂时还没有成绩：有 {count} 处需要先弄清楚。") }</strong></p>
+                <p><strong>{ heading }</strong></p>
                 { for props.doubts.iter().take(DOUBTS_SHOWN).map(notice) }
             </div>
             if let Some(titles) = titles {

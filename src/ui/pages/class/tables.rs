@@ -146,17 +146,15 @@ fn with_title(note: &str, shown: &MarkedClass) -> String {
 
 fn mark_row(shown: &MarkedClass, mark: &Mark) -> Html {
     let cell = |index: &Option<usize>| {
-        let Some(index) = *index else {
+        let Some((index, point)) = index.and_then(|index| Some((index, shown.marks.point(mark, index)?))) else {
             return html! { <td /> };
         };
-        let counts = shown.marks.findings[index].counts;
-        let point = html! { if counts { { "1" } } else { { "0" } } };
-        html! { <td class={counts.then_some("marks__point")}>{ run_link(&shown.graded.checked[index], point, shown.lang) }</td> }
+        html! { <td class={(point == 1).then_some("marks__point")}>{ run_link(&shown.graded.checked[index], point.into(), shown.lang) }</td> }
     };
     html! {
         <tr>
-            <th scope="row">{ &mark.name }</th>
-            <td class="marks__total">{ mark.total }</td>
+            <th scope="row">{ shown.marks.full_name(mark) }</th>
+            <td class="marks__total">if !mark.is_withheld { { mark.total } }</td>
             { for mark.hand_ins.iter().map(cell) }
             <td class="marks__notes">{ for mark.notes.iter().take(ROWS_MAX).map(|note| html! { <p>{ with_title(note, shown) }</p> }) }</td>
         </tr>
