@@ -8,6 +8,8 @@ use html_escape::encode_text;
 pub struct Item {
     /// The title of its case, or of the fixed question, as plain text.
     pub title: &'static str,
+    /// What its notation means, as plain text.
+    pub legend: Option<&'static str>,
     /// All that stands above the options.
     pub stem: String,
     /// Each option's HTML, and whether it is right.
@@ -34,6 +36,7 @@ impl Item {
         let option = |it: &practice::Choice| (encode_text(&it.text).into_owned(), question.answer.has(&it.id));
         Self {
             title: question.kind().cases[moment.case].title(*lang),
+            legend: question.kind().legend.map(|it| it.get(*lang)),
             stem: heading(&lead) + &tables::given(question) + &paragraph(&question.task()),
             options: prompt.options.iter().map(option).collect(),
             is_choose_all: prompt.is_choose_all,
@@ -53,6 +56,7 @@ impl Item {
         let options = list.split("</li>").filter_map(|it| it.trim().strip_prefix("<li>"));
         Some(Self {
             title,
+            legend: None,
             stem: heading(title) + stem.trim(),
             options: (1..).zip(options).map(|(number, text)| (text.to_owned(), right == number)).collect(),
             is_choose_all: false,

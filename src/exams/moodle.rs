@@ -51,7 +51,7 @@ pub fn file(exam: &Exam, catalog: &Catalog, scope: Scope) -> String {
                 &format!("  <question type=\"category\">\n    <category>{}</category>\n  </question>\n", text(&path));
             current = path;
         }
-        xml += &question(&pool.id(entry), item);
+        xml += &question(&pool.id(entry), pool.about.title.get(exam.lang), item);
     }
     xml + "</quiz>\n"
 }
@@ -76,10 +76,13 @@ fn text(content: &str) -> String {
     format!("<text>{}</text>", encode_text(content))
 }
 
-fn question(id: &str, item: &Item) -> String {
+/// Students see no categories, and may get any question first. So each names its lesson, and has its own legend.
+fn question(id: &str, lesson: &str, item: &Item) -> String {
+    let context = [Some(lesson), item.legend].into_iter().flatten();
+    let context = String::from_iter(context.map(|text| format!("<p><em>{}</em></p>", encode_text(text))));
     let stem = STYLES
         .iter()
-        .fold(item.stem.clone(), |html, (tag, style)| html.replace(tag, &format!("{tag} style=\"{style}\"")));
+        .fold(context + &item.stem, |html, (tag, style)| html.replace(tag, &format!("{tag} style=\"{style}\"")));
     let mut lines = vec![
         format!("<name>{}</name>", text(id)),
         format!("<questiontext format=\"html\">{}</questiontext>", text(&stem)),

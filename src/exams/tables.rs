@@ -21,14 +21,14 @@ pub fn given(question: &Question) -> String {
     format!("<div class=\"paper__given\">{tables}</div>")
 }
 
-/// The title of the node's latest event, with its sender.
+/// The caption of the node's latest event. A message goes by its sender, since its label on the stage may be half a sentence.
 fn event(question: &Question) -> Option<String> {
     let (reader, lang) = (question.reader(), question.lang);
     reader.records().rev().filter(|it| it.node == Some(question.marked.me)).find_map(|record| {
         let content = reader.content(record.id, lang)?;
         let title = event_title(reader, record, &content, lang)?;
         Some(match content {
-            Told::Delivered(from, ..) => say!(lang, "From {}: {title}", "来自 {}：{title}", reader.name(from)),
+            Told::Delivered(from, ..) => say!(lang, "Message from {}", "来自 {} 的消息", reader.name(from)),
             _ => say!(lang, "Event ({title})", "事件（{title}）"),
         })
     })

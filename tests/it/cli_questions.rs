@@ -165,7 +165,7 @@ fn what_cannot_be_asked_is_refused_by_name() {
     for (words, expect) in [
         ("raft --kind zebra", "no kind `zebra`"),
         ("design", "`design` has no questions"),
-        ("raft --kind vote --count 61", "not 61"),
+        ("raft --kind vote --count 81", "not 81"),
         ("raft --export pdf", "html, key or moodle"),
         ("raft --export html --json", "--json"),
         ("raft --versions 2", "--export"),

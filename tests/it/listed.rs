@@ -84,12 +84,15 @@ fn the_stored_runs_of_the_first_release_are_all_kept() {
 }
 
 #[test]
-fn a_course_of_every_task_fits_into_a_scorm_package() {
+fn a_course_of_every_task_and_ten_quizzes_fits_into_a_scorm_package() {
     let task_ids = |entry: &lessons::Entry| {
         let (id, tasks) = (entry.about.id, (entry.tasks)().into_iter());
         tasks.map(move |task| format!("{id}/{task}"))
     };
-    let tasks: Vec<String> = lessons::all().iter().flat_map(task_ids).collect();
-    let refusal = netsplit::homework::scorm::refusal(&tasks, netsplit::i18n::Lang::En);
-    assert_eq!(refusal, None, "docs/limits.md says that every course fits");
+    let fits = |quizzes: usize| {
+        let quizzes = lessons::all().iter().take(quizzes).map(|entry| format!("{}/quiz-abcdef", entry.about.id));
+        let tasks: Vec<String> = lessons::all().iter().flat_map(task_ids).chain(quizzes).collect();
+        netsplit::homework::scorm::refusal(&tasks, netsplit::i18n::Lang::En).is_none()
+    };
+    assert_eq!([10, 11].map(fits), [true, false], "docs/limits.md says which courses fit");
 }

@@ -31,6 +31,8 @@ pub trait Kind: Serialize + Sized + 'static {
     const CASES: &'static [Case];
     /// The part of the tab *Reading* that teaches its rule: `rules`, `explain.NAME`, or a card as `STORY.CARD`.
     const SECTION: &'static str = "rules";
+    /// What a notation in its values means, for an export, which has no colours or stage to show that.
+    const LEGEND: Option<&'static Text> = None;
     /// How many questions one step can give, such as different claims: see [`View::variation`].
     const VARIATIONS: u8 = 1;
 
@@ -44,6 +46,12 @@ pub trait Kind: Serialize + Sized + 'static {
     fn answer(&self, outcome: &Outcome<'_, Self::P>) -> Option<Answer>;
     /// The case and the reason. For a claim, `answer` is empty: the case decides what the node can know.
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation;
+    /// The same rules for every question, each with its answer to this one. For a claim, `right` is what the node can
+    /// know. Tests hold each rule below 70 % of the pool, and recording adds the moments that this takes.
+    fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
+        let _ = right;
+        Vec::new()
+    }
     /// What another node shows after the answer, if its plate on the stage does not suit the question.
     fn reveal(node: &Slot<Self::P>, lang: Lang) -> Option<Field> {
         let _ = (node, lang);
@@ -132,6 +140,33 @@ impl Answer {
     }
 }
 
+/// A tempting rule that is wrong, as applied to one question.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct WrongRule {
+    /// The rule in a few words, for a test's message.
+    pub name: &'static str,
+    /// `None` where it says the same as the right rule.
+    pub answer: Option<Answer>,
+}
+
+impl WrongRule {
+    /// A rule that chooses this option.
+    pub fn new(name: &'static str, option: impl ToString) -> Self {
+        Self::all(name, [option.to_string()])
+    }
+
+    /// A rule that chooses these options, in their declared order.
+    pub fn all(name: &'static str, options: impl IntoIterator<Item = String>) -> Self {
+        Self { name, answer: Some(Answer::all(options)) }
+    }
+
+    /// Makes it differ from the right rule only in the questions where this holds.
+    pub fn only_if(self, applies: bool) -> Self {
+        Self { answer: self.answer.filter(|_| applies), ..self }
+    }
+}
+
 /// Why an answer is right.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
@@ -171,6 +206,7 @@ pub struct KindInfo {
     pub form: Form,
     pub cases: &'static [Case],
     pub section: &'static str,
+    pub legend: Option<&'static Text>,
     pub variations: u8,
     pub rule: fn(Lang) -> &'static str,
 }
@@ -184,6 +220,7 @@ impl KindInfo {
             form: K::FORM,
             cases: K::CASES,
             section: K::SECTION,
+            legend: K::LEGEND,
             variations: K::VARIATIONS,
             rule: K::rule,
         }
@@ -197,6 +234,9 @@ pub trait Given {
     fn explanation(&self, answer: &Answer, lang: Lang) -> Explanation;
     #[cfg(not(target_arch = "wasm32"))]
     fn json(&self) -> String;
+    /// The name of each of [`Kind::wrong_rules`], and whether it gives the `right` answer.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn wrong_rule_results(&self, right: &Answer) -> Vec<(&'static str, bool)>;
 }
 
 impl<K: Kind> Given for K {
@@ -212,5 +252,10 @@ impl<K: Kind> Given for K {
     #[cfg(not(target_arch = "wasm32"))]
     fn json(&self) -> String {
         serde_json_wasm::to_string(self).expect("the keys of a given's maps are strings")
+    }
+
+    #[cfg(not(target_arch = "wasm32"))]
+    fn wrong_rule_results(&self, right: &Answer) -> Vec<(&'static str, bool)> {
+        self.wrong_rules(right).into_iter().map(|rule| (rule.name, rule.answer.is_none_or(|it| it == *right))).collect()
     }
 }

@@ -9,7 +9,7 @@ mod prompt;
 mod replay;
 mod step;
 
-pub use kind::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, YES};
+pub use kind::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, WrongRule, YES};
 #[doc(hidden)]
 pub use kind::{Given, KindInfo};
 #[doc(hidden)]

@@ -12,7 +12,7 @@ use crate::words::colour;
 use crate::{BroadcastLesson, OPENING};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::NodeId;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 practice::kinds!(BroadcastLesson: Deliver);
@@ -178,6 +178,10 @@ impl Kind for Deliver {
             1 => SHOW,
             _ => RELEASE,
         }))
+    }
+
+    fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("show each new post when it arrives", SHOW).only_if(right.has(HOLD) || right.has(RELEASE))]
     }
 
     /// Tries the rules in turn: the post is a copy, it must wait, it releases a held post, or it is shown alone.

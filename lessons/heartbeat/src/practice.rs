@@ -8,7 +8,9 @@ use crate::view::{ALIVE, SUSPECTED};
 use crate::{HeartbeatLesson, OPENING};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Micros, NodeId, Power};
-use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, Value, View, YES};
+use practice::{
+    Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, Value, View, WrongRule, YES,
+};
 use serde::Serialize;
 
 practice::kinds!(HeartbeatLesson: Running);
@@ -171,6 +173,17 @@ impl Kind for Running {
     fn answer(&self, outcome: &Outcome<'_, Heartbeat>) -> Option<Answer> {
         let was_down = self.down_since(outcome).is_some_and(|at| at < self.period_start);
         Some(Answer::truth(was_down == self.claims_down))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let by_wording = match (self.period, self.asked_ms, self.claims_down) {
+            (Period::Sending, ..) => YES,
+            (Period::Now, ..) | (_, None, _) => CANNOT_TELL,
+            (.., true) => NO,
+            (.., false) => YES,
+        };
+        let is_silent = matches!(self.period, Period::LastMs(ms) if self.times_out && self.silence_ms >= ms);
+        vec![WrongRule::new("an answer proves recent life", by_wording).only_if(!is_silent)]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

@@ -8,9 +8,10 @@
 
 use crate::protocol::{self, Message, Quorums, Register};
 use crate::{OPENING, QuorumReplicationLesson, words};
+use core::cmp::Ordering;
 use engine::i18n::{Lang, Text, say};
 use kit::scene::Tint;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 practice::kinds!(QuorumReplicationLesson: Merge);
@@ -108,8 +109,8 @@ impl Kind for Merge {
         let from = &self.from;
         let question = match self.has_tombstone() {
             true => lang.pick(
-                "“x deleted” is a tombstone, marked × in messages. What do you do with the values?",
-                "“x 已删除”是墓碑，在消息中记作 ×。你如何处理这些值？",
+                "“x deleted” is a tombstone. What do you do with the values?",
+                "“x 已删除”是墓碑。你如何处理这些值？",
             ),
             false => lang.pick("What do you do with the values?", "你如何处理这些值？"),
         };
@@ -134,6 +135,15 @@ impl Kind for Merge {
             (true, false) => IGNORE,
             (false, _) => REPLACE,
         }))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let by_sum = match self.arriving.writes().cmp(&self.own.writes()) {
+            Ordering::Greater => REPLACE,
+            Ordering::Equal => KEEP_BOTH,
+            Ordering::Less => IGNORE,
+        };
+        vec![WrongRule::new("the larger sum wins", by_sum)]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

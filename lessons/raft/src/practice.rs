@@ -9,7 +9,7 @@ mod vote;
 use crate::protocol::{Log, Raft, Role, Term};
 use crate::words::{term_chip, term_tint};
 use crate::{OPENING, RaftLesson};
-use engine::i18n::{Lang, say};
+use engine::i18n::{Lang, Text, say};
 use engine::sim::Slot;
 use practice::{Field, Value};
 use serde::Serialize;
@@ -19,6 +19,11 @@ practice::kinds!(RaftLesson: vote::Vote, append::Append, commit::Commit, newer_t
 /// The longest log and the highest term in a question.
 const ENTRIES_MAX: usize = 6;
 const TERM_MAX: Term = 9;
+
+static LEGEND: Text = Text::new(
+    "In a Raft log, t2 means an entry of term 2. The number above an entry is its index.",
+    "在 Raft 的日志中，t2 表示任期 2 的条目，条目上方的数字是它的索引。",
+);
 
 /// The terms of a log's entries, if it is small enough to think about.
 fn terms(log: &Log) -> Option<Vec<Term>> {

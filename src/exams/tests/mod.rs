@@ -164,7 +164,7 @@ fn only_the_key_has_reasons_and_links_and_a_title_stays_text() {
     for secret in [item.reason.as_str(), &run, "vote.9", "A candidate from an earlier term", "href="] {
         assert!(key.contains(secret) && !questions.contains(secret), "{secret}");
     }
-    assert!(questions.contains(&item.stem) && item.stem.contains("<caption>From S"));
+    assert!(questions.contains(&item.stem) && item.stem.contains("<caption>Message from S"));
     assert!([questions, key].iter().all(|it| it.contains("&lt;/title&gt;&lt;i&gt;&amp;amp;") && !it.contains("<i>")));
 }
 
@@ -186,6 +186,16 @@ fn every_kind_prints_all_of_its_prompt_in_order() {
                 rest =
                     rest.split_once(&*html_escape::encode_text(words)).unwrap_or_else(|| panic!("{words}: {stem}")).1;
             }
+        }
+    }
+}
+
+#[test]
+fn every_kind_declares_a_wrong_rule() {
+    for practice in crate::lessons::practice::IDS.iter().filter_map(|id| crate::lessons::practice::find(id)) {
+        for moment in practice.moments().into_iter().filter(|it| it.number == 1) {
+            let (marked, answer) = crate::questions::mark(practice, moment, Lang::En);
+            assert_ne!(marked.given.wrong_rule_results(&answer), [], "{}", practice.kinds[moment.kind].id);
         }
     }
 }

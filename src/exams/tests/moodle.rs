@@ -45,6 +45,7 @@ impl Element {
 struct Imported {
     category: Vec<String>,
     name: String,
+    stem: String,
     feedback: String,
     fractions: Vec<f64>,
 }
@@ -107,6 +108,7 @@ fn import(xml: &str) -> Result<Vec<Imported>, String> {
         imported.push(Imported {
             category: category.clone(),
             name,
+            stem: child("questiontext").text(),
             feedback: child("generalfeedback").text(),
             fractions,
         });
@@ -129,6 +131,10 @@ fn every_question_is_imported_with_its_answer_and_a_category_for_its_case() {
             let right = entry.item(Lang::En).options.iter().map(|it| it.1);
             assert!(found.fractions.iter().map(|it| *it > 0.0).eq(right), "{found:?}");
             assert_eq!(found.feedback, item.reason);
+            assert!(found.stem.contains(pool.about.title.get(lang)), "{found:?} does not name its lesson");
+            for of_page in ["your card", "the card", "the stage", "in messages", "卡片", "舞台", "画面"] {
+                assert!(!found.stem.contains(of_page), "{found:?} speaks of the page");
+            }
             if item.is_choose_all && item.options.iter().any(|it| !it.1) {
                 assert!(found.fractions.iter().sum::<f64>().abs() < 0.000_01, "ticking everything pays in {found:?}");
             }

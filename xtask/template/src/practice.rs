@@ -6,7 +6,7 @@ use crate::OPENING;
 use crate::protocol::{MyProtocol, Note, Tell};
 use engine::i18n::{Lang, Text, say};
 use kit::scene::Tint;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 practice::kinds!(MyProtocolLesson: Receive);
@@ -68,6 +68,10 @@ impl Kind for Receive {
             Note::PassedOver(_) => Some(Answer::one(PASS_OVER)),
             Note::NotTheSender => None,
         }
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("take any number that differs", if self.number == self.highest { PASS_OVER } else { TAKE })]
     }
 
     /// A reason uses the question's values, and must be true of every question of its case.

@@ -7,7 +7,7 @@
 //! A question of the form `Know` asks whether a node can know that a claim is true.
 #![allow(missing_docs)]
 
-use super::record::{CASE_MIN, POOL_MAX, POOL_MIN, Recorder};
+use super::record::{CASE_MIN, GUESSED_PERCENT_MAX, POOL_MAX, POOL_MIN, Recorder, WRONG_RULE_PERCENT};
 use super::run::{Plan, classify, digest};
 use super::search::{Generator, Search};
 use super::twins::Claim;
@@ -21,8 +21,6 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 const FILE: &str = "recorded/practice.txt";
 /// How many random moments of each kind are checked besides its pool.
 const RANDOM_MOMENTS: u64 = 2_000;
-/// The largest share of a pool that one way of guessing may get right.
-const GUESSED_PERCENT_MAX: usize = 60;
 /// How many edited runs are tried in the search for a twin that should not exist.
 const TWIN_TRIES: u64 = 40;
 
@@ -182,6 +180,22 @@ pub fn no_answer_can_be_guessed(pools: &Pools) {
         }
         wins.retain(|_, count| *count * 100 > size * GUESSED_PERCENT_MAX);
         flaws.extend(wins.iter().map(|(guess, count)| format!("{}: {guess} is right in {count} of {size}", kind.id)));
+    }
+    assert!(flaws.is_empty(), "{}", flaws.join("\n"));
+}
+
+/// A rule that is never right tempts nobody, and is probably declared wrongly.
+pub fn no_wrong_rule_gets_most_answers_right(pools: &Pools) {
+    let mut flaws = Vec::new();
+    for (index, kind) in pools.practice.kinds.iter().enumerate() {
+        let (size, mut wins) = (pools.pool(index).count(), BTreeMap::<&str, usize>::new());
+        for (_, marked) in pools.pool(index).map(|moment| pools.replay(moment, moment.link)) {
+            for (rule, is_right) in marked.given.wrong_rule_results(&classify(kind, &marked).1) {
+                *wins.entry(rule).or_default() += usize::from(is_right);
+            }
+        }
+        wins.retain(|_, count| *count == 0 || *count * 100 >= size * WRONG_RULE_PERCENT);
+        flaws.extend(wins.iter().map(|(rule, count)| format!("{}: “{rule}” is right in {count} of {size}", kind.id)));
     }
     assert!(flaws.is_empty(), "{}", flaws.join("\n"));
 }

@@ -20,6 +20,7 @@ macro_rules! practice_tests {
             every_id_means_the_question_that_was_recorded,
             every_question_can_be_answered,
             no_answer_can_be_guessed,
+            no_wrong_rule_gets_most_answers_right,
             twins_are_the_same_to_the_node_and_rules_have_none
         }
     };

@@ -12,6 +12,7 @@ use super::twins::Claim;
 use engine::i18n::Lang;
 use engine::sim::Random;
 use practice::{Answer, CANNOT_TELL, Field, KindInfo, Marked, Practice};
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The fewest questions for each case.
@@ -20,7 +21,13 @@ pub const CASE_MIN: usize = 5;
 pub const POOL_MIN: usize = 20;
 /// From this size on, a pool grows only to improve its balance.
 const POOL_FULL: usize = 36;
-pub const POOL_MAX: usize = 60;
+/// The room beyond this size is kept for moments against wrong rules.
+const POOL_BALANCED_MAX: usize = 45;
+pub const POOL_MAX: usize = 80;
+/// The largest share of a pool that one way of guessing may get right.
+pub const GUESSED_PERCENT_MAX: usize = 60;
+/// The share of a pool that a wrong rule must stay below.
+pub const WRONG_RULE_PERCENT: usize = 70;
 
 const RUNS: u64 = 1_500;
 /// How many different moments are kept to choose from, for each case and answer.
@@ -37,6 +44,8 @@ struct Traits {
     answer: Answer,
     /// The index of the right option, if the options keep their order.
     position: Option<usize>,
+    /// For each wrong rule, whether it gets this question right.
+    wrong_rules: Vec<bool>,
 }
 
 impl Traits {
@@ -47,7 +56,8 @@ impl Traits {
         let shape =
             pairs.filter(|&(before, letter)| !is_node_number(before, letter)).map(|(_, letter)| letter).collect();
         let position = prompt.options.iter().position(|it| prompt.is_ordered && answer.ids == [it.id.clone()]);
-        Self { json, shape, case, answer, position }
+        let wrong_rules = marked.given.wrong_rule_results(&answer).into_iter().map(|(_, is_right)| is_right).collect();
+        Self { json, shape, case, answer, position, wrong_rules }
     }
 }
 
@@ -77,7 +87,10 @@ impl Recorder<'_> {
             let count = candidates.iter().filter(|it| it.traits.case == index).count();
             println!("{}/{}: {count} candidates", kind.id, case.id);
         }
-        while let Some(index) = most_needed(&pool, &candidates) {
+        let is_new = stored.len() < POOL_FULL;
+        while let Some(index) =
+            most_needed(&pool, &candidates, is_new).or_else(|| against_shortcuts(&pool, &candidates))
+        {
             let candidate = candidates.remove(index);
             let Some((marked, links)) = self.shrink_and_link(&candidate) else { continue };
             let Candidate { traits, variation, .. } = candidate;
@@ -144,28 +157,49 @@ impl Recorder<'_> {
     }
 }
 
-/// The candidate that a pool lacks most: of a case with too few moments, or else with the rarest answer.
-fn most_needed(pool: &[Traits], candidates: &[Candidate]) -> Option<usize> {
+/// How many questions of the pool one gets right by always choosing this one's answer, or its position.
+fn same_guess_count(pool: &[Traits], of: &Traits) -> usize {
+    let same_position = pool.iter().filter(|it| of.position.is_some() && it.position == of.position).count();
+    pool.iter().filter(|it| it.answer == of.answer).count().max(same_position)
+}
+
+/// The candidate that a pool lacks most: of a case with too few moments, or else with the rarest answer. A pool that
+/// was full before this recording is not balanced again, since [`against_shortcuts`] may have tilted it on purpose.
+fn most_needed(pool: &[Traits], candidates: &[Candidate], is_new: bool) -> Option<usize> {
     let count = |is_alike: &dyn Fn(&Traits) -> bool| pool.iter().filter(|it| is_alike(it)).count();
-    // How many questions of the pool one gets right by always choosing this answer, or this position.
-    let same_guess_count = |of: &Traits| {
-        count(&|it| it.answer == of.answer).max(count(&|it| of.position.is_some() && it.position == of.position))
-    };
     // The lowest rank wins: an unfilled case, then the rarest answer, the rarest case and the rarest shape.
     let rank = |of: &Traits| {
         let in_case = count(&|it| it.case == of.case);
-        (in_case >= CASE_MIN, same_guess_count(of), in_case, count(&|it| it.shape == of.shape))
+        (in_case >= CASE_MIN, same_guess_count(pool, of), in_case, count(&|it| it.shape == of.shape))
     };
     let ((is_case_filled, same_guesses, ..), index) = candidates.iter().map(|it| rank(&it.traits)).zip(0..).min()?;
-    let commonest = pool.iter().map(same_guess_count).max().unwrap_or(0);
+    let commonest = pool.iter().map(|it| same_guess_count(pool, it)).max().unwrap_or(0);
     // Below `POOL_FULL`, add an answer that at most half of the pool has. From there on, add only rarer answers, and
     // only while one guess would get over a third right.
     let is_needed = match pool.len() {
         ..POOL_MIN => true,
         size @ POOL_MIN..POOL_FULL => same_guesses * 2 <= size,
-        size => same_guesses < commonest && commonest * 3 > size,
+        size => is_new && size < POOL_BALANCED_MAX && same_guesses < commonest && commonest * 3 > size,
     };
     (pool.len() < POOL_MAX && (!is_case_filled || is_needed)).then_some(index)
+}
+
+/// While a wrong rule or a blind guess gets too much of the pool right, a candidate that it gets wrong.
+fn against_shortcuts(pool: &[Traits], candidates: &[Candidate]) -> Option<usize> {
+    let count = |is_alike: &dyn Fn(&Traits) -> bool| pool.iter().filter(|it| is_alike(it)).count();
+    let rules = 0..pool.first().filter(|_| pool.len() < POOL_MAX)?.wrong_rules.len();
+    let too_good = Vec::from_iter(
+        rules.filter(|rule| count(&|it| it.wrong_rules[*rule]) * 100 >= pool.len() * WRONG_RULE_PERCENT),
+    );
+    let is_guessed = |of: &Traits| same_guess_count(pool, of) * 100 > pool.len() * GUESSED_PERCENT_MAX;
+    let has_guess = pool.iter().any(is_guessed);
+    let rank = |of: &Traits| {
+        let refuted = too_good.iter().filter(|rule| !of.wrong_rules[**rule]).count();
+        let helps = refuted + usize::from(has_guess && !is_guessed(of));
+        let rarity = (count(&|it| it.shape == of.shape), count(&|it| it.case == of.case), same_guess_count(pool, of));
+        (helps > 0).then_some((Reverse(helps), Reverse(refuted), rarity))
+    };
+    Some(candidates.iter().zip(0..).filter_map(|(it, index)| Some((rank(&it.traits)?, index))).min()?.1)
 }
 
 /// A question for its author to read.

@@ -12,7 +12,7 @@ use engine::checks::linearizable::Limits;
 use engine::i18n::{Lang, Text, say};
 use engine::protocols::register::Command;
 use kit::joined;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::Serialize;
 
 const LINEARIZABLE: &str = "linearizable";
@@ -176,6 +176,12 @@ impl Kind for Model {
         // The definitions of causal consistency differ where one key alone has no order.
         let is_disputed = model == CAUSAL && KEYS.into_iter().any(|key| history.fails(Level::Sequential, &[key]));
         (!is_disputed).then(|| Answer::one(model))
+    }
+
+    fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
+        vec![
+            WrongRule::new("any old read leaves only eventual consistency", EVENTUAL).only_if(!right.has(LINEARIZABLE)),
+        ]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

@@ -9,7 +9,7 @@ use crate::Ch;
 use crate::protocol::{Request, node_label};
 use engine::i18n::{Lang, Text, say};
 use kit::{add_once, joined};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 const POINTS_MAX: usize = 8;
@@ -98,6 +98,15 @@ impl Kind for Moves {
         let moved = self.keys.iter().enumerate().filter(|(_, key)| old.owner(key.id) != new.owner(key.id));
         Some(Answer::all(moved.map(|(index, _)| index.to_string())))
             .filter(|it| (1..=MOVED_MAX).contains(&it.ids.len()))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let is_nearest = |key: &PlacedKey| {
+            let nearest = self.ring.iter().min_by_key(|point| point.position.abs_diff(key.position));
+            nearest.is_some_and(|point| point.node == self.node)
+        };
+        let moved = self.keys.iter().enumerate().filter(|(_, key)| is_nearest(key));
+        vec![WrongRule::all("a key belongs to the nearest point", moved.map(|(index, _)| index.to_string()))]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

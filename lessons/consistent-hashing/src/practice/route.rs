@@ -1,11 +1,11 @@
 //! `consistent-hashing/route`: a router finds the nodes of a key.
 
-use super::{PlacedKey, Point, scale};
+use super::{POSITIONS, PlacedKey, Point, scale};
 use crate::Ch;
 use crate::protocol::{Message, Op, node_label};
 use engine::i18n::{Lang, Text, say};
 use kit::{add_once, joined};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::Serialize;
 
 const POINTS_MAX: usize = 6;
@@ -76,6 +76,21 @@ impl Kind for Route {
         let (_, Message::Write { replicas, .. }) = outcome.sends.first()? else { return None };
         let members = outcome.disk.view.members.nodes.iter().copied();
         Some(Answer::all(members.filter(|id| replicas.contains(id)).map(node_label)))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let distance = |point: &&Point| {
+            let apart = point.position.abs_diff(self.key.position);
+            apart.min(POSITIONS - apart)
+        };
+        let (mut points, mut nearest) = (Vec::from_iter(&self.ring), Vec::new());
+        points.sort_by_key(distance);
+        points.into_iter().for_each(|point| add_once(&mut nearest, &point.node));
+        nearest.truncate(self.replicas.into());
+        vec![WrongRule::all(
+            "the nearest nodes on either side",
+            self.members.iter().filter(|it| nearest.contains(it)).cloned(),
+        )]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

@@ -13,6 +13,7 @@ const SEARCHES: &[Search] = &[
     // A sender can be down for a long time before its last message arrives.
     RUNNING.settings("nodes=2").opening("0ms latency all fixed 130ms"),
     RUNNING.settings("nodes=2 missed=2 interval_ms=200").opening("0ms latency all fixed 180ms"),
+    RUNNING.settings("nodes=2 missed=4 interval_ms=200").opening("0ms latency all fixed 320ms"),
 ];
 
 testkit::practice_tests!(lesson_heartbeat::PRACTICE, SEARCHES);

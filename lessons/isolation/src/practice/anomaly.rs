@@ -10,7 +10,7 @@ use crate::protocol::{self, Isolation, Key, Message, Note, Statement};
 use crate::words::{name, tint};
 use engine::i18n::{Lang, Text, say};
 use kit::scene::Tint;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 // Each id names both an option of the question and the case that it answers.
@@ -107,8 +107,8 @@ impl Kind for Anomaly {
 
     fn prompt(&self, lang: Lang) -> Prompt {
         let question = lang.pick(
-            "Every account holds 50 at first. Which anomaly does this history show?",
-            "每个账户起初都是 50。这段历史中出现了哪种异常？",
+            "Every account holds 50 at first. A read of an uncommitted write counts as dirty even if its writer commits later. Which anomaly does this history show?",
+            "每个账户起初都是 50。读到未提交的写入就算脏读，即使写入者后来提交了。这段历史中出现了哪种异常？",
         );
         let mut prompt = Prompt::new(lang.pick("Two transactions have overlapped.", "两个事务交错执行。"), question)
             .headings([say!(lang, "time", "时间"), name(C1), name(C2)])
@@ -142,6 +142,10 @@ impl Kind for Anomaly {
             _ => return None,
         };
         self.reason(anomaly, Lang::En).map(|_| Answer::one(anomaly))
+    }
+
+    fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("reading only committed values is safe", NONE).only_if(!right.has(DIRTY_READ))]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

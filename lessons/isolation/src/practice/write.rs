@@ -5,7 +5,7 @@ use crate::protocol::{self, Isolation, Key, Level, Lock, Message, Node, Note, St
 use crate::words::{name, tint};
 use engine::i18n::{Lang, Text, say};
 use kit::joined;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::{Serialize, Serializer};
 
 const TAKE: &str = "take";
@@ -158,6 +158,17 @@ impl Kind for Write {
         option.map(Answer::one)
     }
 
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        vec![
+            WrongRule::new("a blocked write deadlocks whenever somebody waits", DEADLOCK)
+                .only_if(!self.rival_locks().is_empty() && self.waiting.is_some()),
+            WrongRule::new(
+                "only locks decide, and a blocked write waits",
+                if self.rival_locks().is_empty() { TAKE } else { WAIT },
+            ),
+        ]
+    }
+
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {
         let Self { client, account, written_in, .. } = self;
         let rivals = self.rival_locks();
@@ -168,7 +179,11 @@ impl Kind for Write {
                 "No commit has changed {account} since {client}'s snapshot, so there is no conflict now.",
                 "{client} 取得快照之后没有提交修改过 {account}，所以目前没有冲突。"
             ),
-            _ => say!(lang, "Only snapshot isolation aborts for a conflict.", "只有快照隔离才会因冲突而中止事务。"),
+            _ => say!(
+                lang,
+                "Of these three levels (read committed, snapshot isolation and two-phase locking), only snapshot isolation aborts for a conflict.",
+                "在读已提交、快照隔离和两阶段锁这三个级别中，只有快照隔离才会因冲突而中止事务。"
+            ),
         };
         let explanation = match (rivals.first(), &self.waiting) {
             (Some(_), Some(waiter)) if answer.has(DEADLOCK) => Explanation::new("cycle", say!(lang,
@@ -189,8 +204,8 @@ impl Kind for Write {
                 "{client} 取得快照之后，第 {written_in} 次提交修改了 {account}。快照隔离下，即使锁空着，写入也不能取代自己看不到的版本。那个版本已经提交，等待也无济于事。没有等待，也就没有死锁。"))
                 .outline(&["level", "began", "version"]),
             (None, _) => Explanation::new("newer-without-snapshot", say!(lang,
-                "Commit {written_in} changed {account} after {client} began, but only snapshot isolation calls that a conflict. At this level the locks alone decide, and no other client has one on {account}. So there is no wait, and no deadlock.",
-                "{client} 开始之后，第 {written_in} 次提交修改了 {account}，但只有快照隔离才把这算作冲突。当前级别只看锁，而没有别的客户端持有 {account} 的锁，所以不必等待，也不会死锁。"))
+                "Commit {written_in} changed {account} after {client} began, which would be a conflict with snapshot isolation. At this level the locks alone decide, and no other client has one on {account}. So there is no wait, and no deadlock.",
+                "{client} 开始之后，第 {written_in} 次提交修改了 {account}，这在快照隔离下算作冲突。当前级别只看锁，而没有别的客户端持有 {account} 的锁，所以不必等待，也不会死锁。"))
                 .outline(&["level", "locks"]),
         };
         rivals.into_iter().fold(explanation, |so_far, it| so_far.outline_value("locks", it))

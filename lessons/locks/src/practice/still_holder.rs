@@ -8,7 +8,7 @@ use super::{lease_field, rounded_ms, seconds, token_field};
 use crate::facts::book;
 use crate::protocol::{Grant, Locks, Message, Node, Phase, Timer, Token};
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, View, YES};
+use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, View, WrongRule, YES};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -133,6 +133,18 @@ impl Kind for StillHolder {
         outcome.world.node(Locks::SERVICE).map(|_| Answer::truth(self.is_true(outcome)))
     }
 
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let has_no_news = matches!(self.event, Event::RenewalDue | Event::WriteDue);
+        let as_holder = match self.claim {
+            Claim::StillHolder => YES,
+            Claim::GrantedAgain => NO,
+        };
+        vec![
+            WrongRule::new("the lock is yours until you are told otherwise", as_holder).only_if(has_no_news),
+            WrongRule::new("only a reply proves anything", CANNOT_TELL).only_if(has_no_news),
+        ]
+    }
+
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let (token, age, lease) = (self.token, seconds(self.age_ms, lang), seconds(self.lease_ms, lang));
         let case_for = |still_holder, granted_again| match self.claim {
@@ -155,8 +167,8 @@ impl Kind for StillHolder {
                 "K counts {lease} from the arrival of a request that you sent only {age} ago. So your lease still runs even without another renewal, and K cannot have granted the lock again. This holds now, but perhaps not when your next message arrives.",
                 "K 从请求到达时起计时 {lease}，而这个请求是你 {age}前才发出的。即使不再续期，租约此刻也仍然有效，K 不可能再次授予锁。不过等你的下一条消息到达时就未必了。")),
             (_, Claim::StillHolder) => by_time("no-reply", say!(lang,
-                "You could rely on the lease for {lease}, and {age} have passed. If your renewals reached K and only the replies are missing, you are still the holder. If they did not, the lease has expired. So you must stop trusting it.",
-                "租约只保证 {lease}，现在已过去 {age}。如果续期到达了 K，只是答复没有送到，你就仍是持有者；如果续期没有到达，租约就已到期。所以你不能再信任它。"))
+                "You could rely on the lease for {lease}, and {age} have passed. If your renewals reached K and only the replies are missing, you are still the holder. If they did not, the lease may have expired. So you must stop trusting it.",
+                "租约只保证 {lease}，现在已过去 {age}。如果续期到达了 K，只是答复没有送到，你就仍是持有者；如果续期没有到达，租约就可能已经到期。所以你不能再信任它。"))
                 .outline(&["unconfirmed"]),
             (_, Claim::GrantedAgain) => by_time("successor-unseen", say!(lang,
                 "You could rely on the lease for {lease}, and {age} have passed. K may have granted the lock again, but only if a worker asked for it after an expiry. K would not tell you, which is why the storage checks tokens.",

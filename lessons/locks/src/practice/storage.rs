@@ -4,7 +4,7 @@ use super::{lease_field, rounded_ms, seconds, token_field};
 use crate::protocol::{Locks, Message, Token};
 use core::cmp::Ordering::{Equal, Greater, Less};
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::Serialize;
 
 const ACCEPT_AND_CHANGE: &str = "accept-and-change-token";
@@ -103,6 +103,13 @@ impl Kind for Storage {
             _ if outcome.disk.store.highest == self.highest => ACCEPT_AND_KEEP,
             _ => ACCEPT_AND_CHANGE,
         }))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new(
+            "accept only a higher token",
+            if self.token > self.highest { ACCEPT_AND_CHANGE } else { REFUSE },
+        )]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

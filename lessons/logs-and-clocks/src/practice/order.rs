@@ -3,10 +3,11 @@
 use super::bank_name;
 use crate::protocol::{Clocks, Entry};
 use crate::view::STAMP;
+use core::cmp::Ordering;
 use core::ops::RangeInclusive;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::NodeId;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 const BEFORE: &str = "before";
@@ -123,6 +124,15 @@ impl Kind for Pair {
         let (x, y) = (&entry(self.x.id)?.stamp, &entry(self.y.id)?.stamp);
         let order = if x.happened_before(y) { BEFORE } else { AFTER };
         Some(Answer::one(if x.is_concurrent(y) { CONCURRENT } else { order }))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let by_time = match self.x.lamport_time.cmp(&self.y.lamport_time) {
+            Ordering::Less => BEFORE,
+            Ordering::Equal => CONCURRENT,
+            Ordering::Greater => AFTER,
+        };
+        vec![WrongRule::new("the smaller Lamport time happened before", by_time)]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

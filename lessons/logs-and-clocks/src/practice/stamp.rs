@@ -7,7 +7,7 @@ use crate::protocol::{Clocks, Message, Node};
 use crate::view::STAMP;
 use core::ops::RangeInclusive;
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 /// The numbers that the learner chooses from.
@@ -105,6 +105,17 @@ impl Kind for Receipt {
         // A bank ignores a duplicate of a payment, and so makes no note.
         let is_copy = outcome.notes.is_empty();
         (!is_copy && OPTIONS.contains(&number)).then(|| Answer::one(number))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let (own, payment) = match &self.clock {
+            Clock::Lamport { own, payment } => (*own, *payment),
+            Clock::Vector { own, payment, place } => (own[*place].into(), payment[*place].into()),
+        };
+        vec![
+            WrongRule::new("always take the larger count, and add one", own.max(payment) + 1),
+            WrongRule::new("only take the larger count", own.max(payment)),
+        ]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

@@ -7,7 +7,7 @@ use super::{RECORDS_MAX, epoch_value, epochs, log_field, watermark_field};
 use crate::protocol::{LogEnd, Message, MessageLog};
 use crate::words::broker;
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -35,6 +35,7 @@ impl Kind for Truncate {
     const ID: &str = "truncate";
     const TITLE: &Text = &Text::new("Truncating a follower's log", "截断跟随者的日志");
     const FORM: Form = Form::Do;
+    const LEGEND: Option<&Text> = Some(&super::LEGEND);
     const CASES: &[Case] = &[
         Case::new("by-offset", "Records that the leader lacks", "领导者没有的记录"),
         Case::new("beyond-watermark", "A cut that keeps records beyond the watermark", "截断后仍保留水位线之后的记录"),
@@ -66,12 +67,23 @@ impl Kind for Truncate {
             _ => return None,
         };
         let log = epochs(&disk.log)?;
-        (leader != view.me).then(|| Self { log, watermark: disk.watermark, leader: broker(leader), event })
+        // If the log lacks the named epoch but has an earlier one, safe followers differ in how much they cut at once.
+        let is_disputed =
+            matches!(event, Event::Diverged(limit) if !log.contains(&limit.epoch) && log[0] < limit.epoch);
+        (leader != view.me && !is_disputed).then(|| Self {
+            log,
+            watermark: disk.watermark,
+            leader: broker(leader),
+            event,
+        })
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
         let (leader, last) = (&self.leader, self.last_epoch());
-        let question = lang.pick("How many records do you keep in this step?", "在这一步，你保留多少条记录？");
+        let question = lang.pick(
+            "How many records does your log have right after this, before any further message arrives?",
+            "处理完这件事、还没收到下一条消息时，你的日志有多少条记录？",
+        );
         let before_fetch = say!(
             lang,
             "Brokers compare logs by their epochs, and your next fetch is still to come. {question}",
@@ -119,6 +131,14 @@ impl Kind for Truncate {
 
     fn answer(&self, outcome: &Outcome<'_, MessageLog>) -> Option<Answer> {
         Some(Answer::one(outcome.disk.log.len()))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let by_offset = match self.event {
+            Event::Diverged(limit) => self.log.len().min(limit.offset as usize),
+            Event::NewLeader { .. } | Event::Restart => self.log.len(),
+        };
+        vec![WrongRule::new("epochs do not matter", by_offset), WrongRule::new("cut at the watermark", self.watermark)]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

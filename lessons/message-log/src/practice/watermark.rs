@@ -8,7 +8,7 @@ use crate::protocol::{Message, MessageLog, Node};
 use crate::words::broker;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::NodeId;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 /// The index of the other follower in the field "copied", which lists the sender first.
@@ -39,6 +39,7 @@ impl Kind for Watermark {
     const ID: &str = "watermark";
     const TITLE: &Text = &Text::new("Raising the watermark", "提高水位线");
     const FORM: Form = Form::Do;
+    const LEGEND: Option<&Text> = Some(&super::LEGEND);
     const CASES: &[Case] = &[
         Case::new("slowest-fetches", "The slowest member of the set fetches", "集合中最慢的成员来拉取"),
         Case::new("majority-only", "A majority is not enough", "只有多数派还不够"),
@@ -104,6 +105,10 @@ impl Kind for Watermark {
     fn answer(&self, outcome: &Outcome<'_, MessageLog>) -> Option<Answer> {
         let logs_agree = matches!(outcome.sends.last()?, (_, Message::Records { .. }));
         logs_agree.then(|| Answer::one(outcome.disk.watermark))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("a majority is enough", self.fetch_after.max(self.other.copied))]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

@@ -54,6 +54,9 @@ fn searches() -> &'static [Search] {
             search(&["truncate"], old_leader(2, 2)),
             search(&["truncate"], lost_epoch(1, 2)),
             search(&["truncate"], lost_epoch(2, 1)),
+            search(&["truncate"], lost_epoch(1, 1)),
+            search(&["truncate"], lost_epoch(2, 2)),
+            search(&["truncate"], lost_epoch(3, 1)),
         ]);
     }
     all.leak()

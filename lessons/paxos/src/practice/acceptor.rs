@@ -3,7 +3,7 @@
 use super::{GivenVote, NUMBER_MAX, as_pair, ballot_chip, ballot_order, value_chip, vote_field};
 use crate::protocol::{Ballot, Decree, FIRST_INSTANCE, Message, Paxos, Value};
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::Serialize;
 
 const PROMISE: &str = "promise";
@@ -90,6 +90,14 @@ impl Kind for Acceptor {
             Message::Reject { .. } => REFUSE,
             _ => return None,
         }))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let Request { ballot, value, .. } = self.request;
+        vec![
+            WrongRule::new("accept only the very ballot promised", REFUSE)
+                .only_if(value.is_some() && ballot != self.promised),
+        ]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

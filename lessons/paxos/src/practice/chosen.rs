@@ -11,7 +11,7 @@ use super::{GivenVote, NUMBER_MAX, VALUES, ballot_chip, report_field, vote_field
 use crate::protocol::{Decree, FIRST_INSTANCE, Message, Note, Paxos, Value, Vote};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
-use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, View, YES};
+use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, View, WrongRule, YES};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -46,6 +46,7 @@ impl Kind for Chosen {
         Case::new("minority", "Too few votes have arrived", "收到的票还不够").answered(CANNOT_TELL),
         Case::new("mixed-ballots", "A majority, but in different ballots", "票数过半，但编号不同")
             .answered(CANNOT_TELL),
+        Case::new("late-vote", "A late vote for another value", "迟到的一票投给了另一个值").answered(CANNOT_TELL),
     ];
 
     fn rule(lang: Lang) -> &'static str {
@@ -83,11 +84,12 @@ impl Kind for Chosen {
             new: cast(voter, &vote)?,
             value: VALUES[usize::from(view.variation)],
         };
-        // A claim about an earlier vote's value is used only if a majority is visible. Without one, it is too hard.
+        // A claim about an earlier vote's value needs a visible majority, or the highest ballot. Any other is too hard.
         let is_about_settled_value =
             given.has_majority() && given.earlier.iter().any(|it| it.vote.value == given.value);
         let is_about_new_value = given.new.vote.value == given.value;
-        (!is_outdated_vote && (is_about_new_value || is_about_settled_value)).then_some(given)
+        (!is_outdated_vote && (is_about_new_value || is_about_settled_value || given.higher_vote().is_some()))
+            .then_some(given)
     }
 
     fn prompt(&self, lang: Lang) -> Prompt {
@@ -140,9 +142,25 @@ impl Kind for Chosen {
         }
     }
 
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        vec![
+            WrongRule::new("no value but the arriving vote's is chosen", NO).only_if(self.value != self.new.vote.value),
+        ]
+    }
+
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let (GivenVote { ballot, value }, all, majority) = (self.new.vote, self.acceptors, self.majority());
         let has_majority = self.has_majority();
+        if let Some(Cast { acceptor, vote }) = self.higher_vote().filter(|_| !has_majority) {
+            let reason = say!(
+                lang,
+                "The arriving vote for value {value} is from the lower ballot {ballot}, and rules nothing out. {acceptor} accepted value {} in ballot {}, and it takes {majority} votes in one ballot. The missing ones may have been cast without reaching you, or not cast at all.",
+                "刚到的这一票投给值 {value}，但编号 {ballot} 更低，什么也排除不了。{acceptor} 接受过值 {}（编号 {}），而同一编号要有 {majority} 票才行。缺的票可能已经投出而没有送到，也可能根本没有投。",
+                vote.value,
+                vote.ballot
+            );
+            return Explanation::new("late-vote", reason).outline(&[acceptor, "new"]);
+        }
         // The votes to count and outline: those of the majority, or else all for the new vote's value, in any ballot.
         let agrees = |vote: GivenVote| if has_majority { vote == self.new.vote } else { vote.value == value };
         let others = self.earlier.iter().filter(|it| it.acceptor != self.new.acceptor && agrees(it.vote));
@@ -198,6 +216,13 @@ impl Kind for Chosen {
 impl Chosen {
     fn majority(&self) -> usize {
         self.acceptors / 2 + 1
+    }
+
+    /// The known vote with the highest ballot, if it is for the claimed value, and the new vote is for another.
+    fn higher_vote(&self) -> Option<&Cast> {
+        let highest = self.earlier.iter().max_by_key(|it| it.vote.ballot)?;
+        let is_rival = highest.vote.value == self.value && self.value != self.new.vote.value;
+        (is_rival && highest.vote.ballot > self.new.vote.ballot).then_some(highest)
     }
 
     /// Whether the new vote completes a majority that the node can see.

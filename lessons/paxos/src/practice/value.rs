@@ -9,7 +9,7 @@ use super::{GivenVote, NUMBER_MAX, VALUES, ballot_order, report_field, value_chi
 use crate::protocol::{Decree, Message, Paxos, Phase, Value};
 use crate::view::value_words;
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -94,6 +94,15 @@ impl Kind for Proposal {
     fn answer(&self, outcome: &Outcome<'_, Paxos>) -> Option<Answer> {
         let (_, Message::Accept { decree: Decree::Value(value), .. }) = outcome.sends.first()? else { return None };
         Some(Answer::one(value))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let reported = Vec::from_iter(self.promises.iter().flatten().map(|vote| vote.value));
+        let commonest = reported.iter().max_by_key(|value| reported.iter().filter(|it| it == value).count());
+        vec![
+            WrongRule::new("the most frequent value", commonest.unwrap_or(&self.own)),
+            WrongRule::new("the value reported last", reported.last().unwrap_or(&self.own)),
+        ]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

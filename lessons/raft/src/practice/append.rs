@@ -4,7 +4,7 @@ use super::{ENTRIES_MAX, GivenRole, TERM_MAX, entry_value, log_field, term_field
 use crate::protocol::{AppendResult, Message, Raft, Role, Term};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::Slot;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 const REFUSE: &str = "refuse";
@@ -33,6 +33,7 @@ impl Kind for Append {
     const ID: &str = "append";
     const TITLE: &Text = &Text::new("Handling AppendEntries", "处理 AppendEntries");
     const FORM: Form = Form::Do;
+    const LEGEND: Option<&Text> = Some(&super::LEGEND);
     const CASES: &[Case] = &[
         Case::new("new-entries", "New entries that fit", "新条目接得上").answered(ADD),
         Case::new("old-term", "A leader from an earlier term", "领导者的任期已过").answered(REFUSE),
@@ -101,6 +102,10 @@ impl Kind for Append {
 
     fn reveal(node: &Slot<Raft>, lang: Lang) -> Option<Field> {
         super::revealed_log(node, lang)
+    }
+
+    fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("delete whatever follows the message's entries", DELETE).only_if(right.has(KEEP))]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

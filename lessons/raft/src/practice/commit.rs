@@ -11,7 +11,7 @@ use crate::protocol::{AppendResult, Message, Raft, Role, Term};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::NodeId;
 use engine::sim::Slot;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 /// The highest option.
@@ -38,6 +38,7 @@ impl Kind for Commit {
     const ID: &str = "commit";
     const TITLE: &Text = &Text::new("Advancing the commit index", "推进提交位置");
     const FORM: Form = Form::Do;
+    const LEGEND: Option<&Text> = Some(&super::LEGEND);
     const SECTION: &str = "explain.old-entries";
     const CASES: &[Case] = &[
         Case::new("majority", "An entry of your term on a majority", "本任期的条目已在多数派上"),
@@ -106,6 +107,12 @@ impl Kind for Commit {
 
     fn reveal(node: &Slot<Raft>, lang: Lang) -> Option<Field> {
         super::revealed_log(node, lang)
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let is_on_majority = |index: &usize| self.copies(*index) * 2 > self.followers.len() + 1;
+        let counted = (self.commit_index + 1..=self.log.len()).rfind(is_on_majority);
+        vec![WrongRule::new("commit whatever a majority has", counted.unwrap_or(self.commit_index))]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

@@ -10,7 +10,7 @@ use crate::protocol::{Log, Raft, Term};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::World;
 use kit::joined;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::{Serialize, Serializer};
 
 const SERVERS: usize = 5;
@@ -128,6 +128,12 @@ impl Kind for Electable {
         Some(Answer::all(self.0.winners.iter().copied().map(name)))
     }
 
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let logs = &self.0.logs;
+        let is_long = |server: &usize| logs.iter().filter(|log| log.len() <= logs[*server].len()).count() >= MAJORITY;
+        vec![WrongRule::all("the longest logs win", (0..SERVERS).filter(is_long).map(name))]
+    }
+
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {
         let Logs { logs, winners } = &self.0;
         let is_longer_than_a_winner =
@@ -199,6 +205,16 @@ impl Kind for Kept {
 
     fn answer(&self, outcome: &Outcome<'_, Raft>) -> Option<Answer> {
         Some(kept(&real_logs(outcome.world))).filter(|count| *count <= KEPT_MAX).map(Answer::one)
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let logs = &self.0.logs;
+        let on_majority = |log: &Vec<Term>| {
+            let has_majority =
+                |count: &usize| logs.iter().filter(|it| it.starts_with(&log[..*count])).count() >= MAJORITY;
+            (0..=log.len()).rfind(has_majority)
+        };
+        vec![WrongRule::new("an entry on a majority is safe", logs.iter().filter_map(on_majority).max().unwrap_or(0))]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

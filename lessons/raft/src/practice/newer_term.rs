@@ -10,7 +10,7 @@ use super::{GivenRole, TERM_MAX, term_field, vote_field};
 use crate::protocol::{Message, Note, Raft, Term};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
-use practice::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, Outcome, Prompt, View, YES};
+use practice::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, Outcome, Prompt, View, WrongRule, YES};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -160,6 +160,10 @@ impl Kind for NewerTerm {
                 say!(lang, "{server} has not won term {term}.", "{server} 没有在任期 {term} 当选。")
             }
         }
+    }
+
+    fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("what you have not heard of has not happened", NO).only_if(right.has(CANNOT_TELL))]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

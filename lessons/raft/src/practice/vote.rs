@@ -10,7 +10,7 @@ use crate::protocol::{Message, Raft, Term};
 use core::cmp::Ordering::{Equal, Greater, Less};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::Slot;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 const GRANT: &str = "grant";
@@ -39,6 +39,7 @@ impl Kind for Vote {
     const ID: &str = "vote";
     const TITLE: &Text = &Text::new("Granting a vote", "是否投票");
     const FORM: Form = Form::Do;
+    const LEGEND: Option<&Text> = Some(&super::LEGEND);
     const CASES: &[Case] = &[
         Case::new("up-to-date", "A candidate whose log is up to date", "候选人的日志足够新").answered(GRANT),
         Case::new("old-term", "A candidate from an earlier term", "候选人的任期已过").answered(REFUSE_AND_KEEP),
@@ -102,6 +103,14 @@ impl Kind for Vote {
 
     fn reveal(node: &Slot<Raft>, lang: Lang) -> Option<Field> {
         super::revealed_log(node, lang)
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let Request { from, term, last_index, .. } = &self.request;
+        let may_vote = *term > self.term || *term == self.term && self.voted_for.as_ref().is_none_or(|it| it == from);
+        let refusal = if *term > self.term { REFUSE_AND_CHANGE } else { REFUSE_AND_KEEP };
+        let by_length = if may_vote && *last_index >= self.log.len() as u64 { GRANT } else { refusal };
+        vec![WrongRule::new("the longer log is more up to date", by_length)]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

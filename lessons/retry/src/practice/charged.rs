@@ -6,7 +6,9 @@ use crate::protocol::{self, FIRST_CLIENT, Message, Note, Request, Retry, Timer};
 use crate::view::tints;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Record, What};
-use practice::{Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, Value, View, YES};
+use practice::{
+    Answer, CANNOT_TELL, Case, Explanation, Field, Form, Kind, NO, Outcome, Prompt, Value, View, WrongRule, YES,
+};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -114,8 +116,8 @@ impl Kind for Charged {
         };
         let question = say!(
             lang,
-            "This payment is your request {key}. All its attempts carry key {key}, which never expires. Replies that are not on your card concern other payments. Messages can be lost or late, but not duplicated. {claim}",
-            "这笔付款是你的请求 {key}，每次尝试都带着键 {key}，键不会过期。不在你卡片上的回复属于别的付款。消息可能丢失或迟到，但不会被复制。{claim}"
+            "This payment is your request {key}. All its attempts carry key {key}, which never expires. The service stores a key together with its charge. Messages can be lost or late, but not duplicated. {claim}",
+            "这笔付款是你的请求 {key}，每次尝试都带着键 {key}，键不会过期。服务在扣款的同时存下键。消息可能丢失或迟到，但不会被复制。{claim}"
         );
         let mut prompt =
             Prompt::new(situation, question).role(lang.pick("client", "客户端")).state(key_field(self.key, lang));
@@ -141,6 +143,15 @@ impl Kind for Charged {
             Claim::ChargedTwice => charges(outcome.trace, payment) > 1,
             Claim::FirstArrived => has_first_arrived(outcome.trace, payment),
         }))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let by_latest = match (self.claim, self.replies[self.attempt - 1]) {
+            (Claim::ChargedTwice, _) | (Claim::Charged, Heard::Busy) => NO,
+            (_, Heard::Nothing) => CANNOT_TELL,
+            _ => YES,
+        };
+        vec![WrongRule::new("the latest reply speaks for all attempts", by_latest)]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

@@ -2,7 +2,7 @@
 
 use crate::protocol::{self, Budget, Message, Note, Retry, Timer};
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::Serialize;
 
 const STOP: &str = "stop";
@@ -110,6 +110,11 @@ impl Kind for Client {
             Note::StoppedTrying { .. } => Some(Answer::one(STOP)),
             _ => None,
         })
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let wait_ms = self.first_wait_ms << (self.attempt - 1);
+        vec![WrongRule::new("retry while attempts are left", wait_ms).only_if(self.attempt < self.attempts_max)]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

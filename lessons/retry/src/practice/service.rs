@@ -4,7 +4,7 @@ use super::{KEY_MAX, key_field, key_value};
 use crate::protocol::policy::idempotency::Key;
 use crate::protocol::{BACKUP, FIRST_CLIENT, Job, Note, Request, Retry, Timer};
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::Serialize;
 
 const CHARGE: &str = "charge";
@@ -85,6 +85,10 @@ impl Kind for Service {
             Note::KnownKey { .. } => Some(Answer::one(REPEAT)),
             _ => None,
         }
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("charge the first attempt, and no other", if self.attempt == 1 { CHARGE } else { REPEAT })]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

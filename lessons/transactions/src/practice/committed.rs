@@ -7,7 +7,7 @@ use super::{FIRST, banks_field, log_field, names, record_value};
 use crate::protocol::{Body, Note, State, Transactions};
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{NodeId, What};
-use practice::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, Outcome, Prompt, View, YES};
+use practice::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, Outcome, Prompt, View, WrongRule, YES};
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -145,6 +145,10 @@ impl Kind for Committed {
 
     fn answer(&self, outcome: &Outcome<'_, Transactions>) -> Option<Answer> {
         Some(Answer::truth(self.is_true(outcome)))
+    }
+
+    fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("what you have not heard of has not happened", NO).only_if(right.has(CANNOT_TELL))]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

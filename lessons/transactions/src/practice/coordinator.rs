@@ -3,7 +3,7 @@
 use super::{ABORT, COMMIT, FIRST, banks_field, listed, log_field, names, record_value};
 use crate::protocol::{Banks, Body, Node, Phase, State, Transactions};
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 const WAIT: &str = "wait";
@@ -98,6 +98,10 @@ impl Kind for Coordinator {
             _ => None,
         });
         Some(Answer::one(decision.unwrap_or(WAIT)))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("a majority of yes votes is enough", COMMIT).only_if(matches!(self.event, Event::Yes(_)))]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

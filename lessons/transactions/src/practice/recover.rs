@@ -6,7 +6,7 @@
 use super::{ABORT, COMMIT, log_field, record_value};
 use crate::protocol::{Body, State, Transactions, Tx};
 use engine::i18n::{Lang, Text, say};
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, View, WrongRule};
 use serde::Serialize;
 
 const ASK: &str = "ask";
@@ -101,6 +101,10 @@ impl Kind for Recover {
             Some(Body::Abort) | None => ABORT,
             Some(_) => return None,
         }))
+    }
+
+    fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
+        vec![WrongRule::new("abort whatever is not committed", ABORT).only_if(right.has(ASK))]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

@@ -10,7 +10,7 @@ use crate::protocol::Voting;
 use crate::protocol::byzantine::{Byzantine, Note, Order, Path};
 use engine::i18n::{Lang, Text, say};
 use kit::joined;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 const ATTACK: &str = "attack";
@@ -89,8 +89,8 @@ impl Kind for General {
         let commander = &self.commander.from;
         let question = say!(
             lang,
-            "You are loyal and follow OM(1), with one round of relaying. {commander} is the commander, and the default order is retreat. Only the reports on the cards count: any others are from earlier battles. What do you decide?",
-            "你是忠诚的，执行 OM(1)，即只转告一轮。{commander} 是司令官，默认命令是撤退。只有卡片上的转告才算数，其余的属于之前的战斗。你如何决定？"
+            "You are loyal and follow OM(1), with one round of relaying. {commander} is the commander, and the default order is retreat. What do you decide?",
+            "你是忠诚的，执行 OM(1)，即只转告一轮。{commander} 是司令官，默认命令是撤退。你如何决定？"
         );
         let prompt = match &self.arriving {
             Some(report) => {
@@ -115,6 +115,14 @@ impl Kind for General {
     fn answer(&self, outcome: &Outcome<'_, Voting>) -> Option<Answer> {
         let Note::Decided { order, .. } = Byzantine::note_of(outcome.notes.last()?)? else { return None };
         Some(Answer::one(if *order == Order::Attack { ATTACK } else { RETREAT }))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let heard = |order| self.reports().filter(|it| it.order == Some(order)).count();
+        vec![WrongRule::new(
+            "leave a missing message out",
+            if heard(Order::Attack) > heard(Order::Retreat) { ATTACK } else { RETREAT },
+        )]
     }
 
     fn explain(&self, answer: &Answer, lang: Lang) -> Explanation {

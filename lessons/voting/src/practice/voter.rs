@@ -5,7 +5,7 @@ use crate::protocol::Voting;
 use crate::protocol::majority::{Majority, Message, Node, Note};
 use engine::i18n::{Lang, Text, say};
 use kit::scene::Tint;
-use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View};
+use practice::{Answer, Case, Explanation, Field, Form, Kind, Outcome, Prompt, Value, View, WrongRule};
 use serde::Serialize;
 
 const OUTPUT: &str = "output";
@@ -75,8 +75,8 @@ impl Kind for Voter {
     fn prompt(&self, lang: Lang) -> Prompt {
         let chip = |vote: &Vote| Value::chip(vote.value, self.tint(vote.value));
         let question = lang.pick(
-            "You take a majority vote, and decide as early as you can. What do you do now?",
-            "你按多数表决，并且尽早得出结果。现在你怎么做？",
+            "A value needs the votes of more than half of all modules. You decide as early as you can. What do you do now?",
+            "一个值须在全部模块中得票过半，而你要尽早得出结果。现在你怎么做？",
         );
         let prompt = match &self.arriving {
             Some(vote) => Prompt::new(say!(lang, "An answer from {} arrives.", "{} 的答案到了。", vote.from), question)
@@ -101,6 +101,11 @@ impl Kind for Voter {
             Some(Note::NoMajority { .. }) => GIVE_UP,
             _ => WAIT,
         }))
+    }
+
+    fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
+        let does_not_count = self.arriving.as_ref().is_some_and(|vote| !self.is_new(vote));
+        vec![WrongRule::new("count every answer that arrives", OUTPUT).only_if(does_not_count)]
     }
 
     fn explain(&self, _: &Answer, lang: Lang) -> Explanation {

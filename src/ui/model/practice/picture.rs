@@ -1,7 +1,7 @@
 //! The picture of a question, and that of a run as one node sees it.
 //!
-//! The learner plays one node. The picture shows that node's state, the event that has just reached it, and its recent
-//! history. The other nodes are drawn as unknown until the question is answered.
+//! The learner plays one node. The picture shows that node's state, and the event that has just reached it. The
+//! other nodes are drawn as unknown until the question is answered.
 //!
 //! `element` and `text` take a tag, a class and the content. They return HTML, or nothing if the content is empty. A
 //! [`Perspective`] holds the events that the learner's node has handled, the latest first.
@@ -53,7 +53,7 @@ impl Picture {
             Some(run) => {
                 revealed_node(perspective.reader, id, run.reveal(moment.kind, moment.variation, id, *lang), *lang)
             }
-            None => unknown_node(&perspective, id),
+            None => unknown_node(&perspective, id, ""),
         };
         let handler_effects =
             if is_answered && form == Form::Do { handler_effects(&perspective) } else { String::new() };
@@ -61,13 +61,8 @@ impl Picture {
         let remark =
             revealed.as_ref().map_or("", |_| lang.pick("The others, as they are by now", "其他节点此刻的状态"));
         let remark = text("p", "perspective__remark", remark);
-        let title = match twins {
-            Some(_) => lang.pick("What has reached you: the same in both runs", "你收到的一切：两次运行完全相同"),
-            None => lang.pick(
-                "What has reached you lately (may concern earlier requests)",
-                "你最近收到了什么（可能与更早的请求有关）",
-            ),
-        };
+        // No question needs earlier messages, but twins must be seen to have the same.
+        let title = lang.pick("What has reached you: the same in both runs", "你收到的一切：两次运行完全相同");
         let shows_last_reaction = false;
         Self {
             main: element(
@@ -75,7 +70,7 @@ impl Picture {
                 "perspective",
                 &(remark + &surroundings(&perspective, &event, &draw_node) + &own + &handler_effects),
             ),
-            history: history(&perspective, title, shows_last_reaction),
+            history: twins.as_ref().map(|_| history(&perspective, title, shows_last_reaction)).unwrap_or_default(),
             twins: twins.unwrap_or_default(),
         }
     }
@@ -100,7 +95,9 @@ impl Picture {
         let main = element(
             "div",
             "perspective perspective--live",
-            &(surroundings(&perspective, &latest.unwrap_or_default(), &|id| unknown_node(&perspective, id)) + &own),
+            &(surroundings(&perspective, &latest.unwrap_or_default(), &|id| {
+                unknown_node(&perspective, id, &perspective.heard(id))
+            }) + &own),
         );
         let title = lang.pick("What has reached you lately", "你最近收到了什么");
         let shows_last_reaction = true;
@@ -108,12 +105,8 @@ impl Picture {
     }
 }
 
-fn unknown_node(perspective: &Perspective, id: NodeId) -> String {
-    element(
-        "div",
-        "party party--unknown",
-        &(node_heading(perspective.reader, id, "?") + &text("p", "", &perspective.heard(id))),
-    )
+fn unknown_node(perspective: &Perspective, id: NodeId, remark: &str) -> String {
+    element("div", "party party--unknown", &(node_heading(perspective.reader, id, "?") + &text("p", "", remark)))
 }
 
 /// Draws the other nodes, each with `draw_node`, and a card for the latest event, with `content` as its body.

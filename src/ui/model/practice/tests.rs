@@ -104,7 +104,7 @@ fn every_question_is_drawn_and_reveals_nothing_until_it_is_answered() {
             let id = format!("{lesson}/{}/{}", question.kind().id, moment.number);
             let [open, answered] = [false, true].map(|is_answered| Picture::of_question(&question, is_answered));
             assert!(!["<mark", "party--revealed", "perspective__step"].iter().any(|it| open.main.contains(it)), "{id}");
-            assert!(open != answered && open.twins.is_empty(), "{id}");
+            assert!(open != answered && open.twins.is_empty() && open.history.is_empty(), "{id}");
             // This runs the handler of every variant, none of which may panic.
             assert!(variant_that_chooses(&question, "no such option").is_none(), "{id}");
             let Some(link) = moment.twin else { continue };
