@@ -100,18 +100,25 @@ pub fn is_same_case(one: &Moment, other: &Moment) -> bool {
     (one.kind, one.case) == (other.kind, other.case)
 }
 
-/// Draws up to `count` different moments. Each case of the `favoured` moments gets one first; then kinds and cases take
-/// turns.
-pub fn draw(mut pool: Vec<Moment>, count: usize, favoured: &[Moment], seed: u64) -> Vec<Moment> {
+/// What a draw takes into account besides its pool.
+#[derive(Copy, Clone, Default)]
+pub struct Preference<'a> {
+    /// The cases of these come first, once each.
+    pub due: &'a [Moment],
+    /// The cases of these come after others.
+    pub seen: &'a [Moment],
+}
+
+/// Draws up to `count` different moments. No case comes twice while another is unused, and kinds take turns.
+pub fn draw(mut pool: Vec<Moment>, count: usize, preference: Preference, seed: u64) -> Vec<Moment> {
     let (mut drawn, mut random) = (Vec::<Moment>::new(), Random::stream(seed, 0));
     while drawn.len() < count {
         let rank = |index: &usize| {
             let moment = &pool[*index];
-            let case_count = drawn.iter().filter(|it| is_same_case(it, moment)).count();
+            let case_count = |among: &[Moment]| among.iter().filter(|it| is_same_case(it, moment)).count();
             let kind_count = drawn.iter().filter(|it| it.kind == moment.kind).count();
-            let is_due = case_count == 0 && favoured.iter().any(|it| is_same_case(it, moment));
-            // The lowest rank wins. Halving lets a case come twice, so the last answer cannot be found by elimination.
-            (!is_due, kind_count, case_count / 2, random.below(u64::MAX))
+            let is_due = case_count(&drawn) == 0 && case_count(preference.due) > 0;
+            (!is_due, case_count(&drawn), case_count(preference.seen), kind_count, random.below(u64::MAX))
         };
         let Some(index) = (0..pool.len()).min_by_key(rank) else { break };
         drawn.push(pool.swap_remove(index));

@@ -6,7 +6,7 @@ use super::run::page_link;
 use super::words::{lang, say};
 use super::{Failure, Outcome, exam, select};
 use crate::lessons::practice::{IDS, find};
-use crate::questions::{Question, address_name, draw};
+use crate::questions::{Preference, Question, address_name, draw};
 use kit::joined;
 use practice::{Field, Form, Moment, Practice};
 use serde_json::{Value, json};
@@ -56,7 +56,7 @@ fn select_questions(practice: &Practice, args: &QuestionsArgs, seed: u64) -> Res
     let size = pool.len();
     match args.count.map(usize::from) {
         None => Ok(pool),
-        Some(count) if count <= size => Ok(draw(pool, count, &[], seed)),
+        Some(count) if count <= size => Ok(draw(pool, count, Preference::default(), seed)),
         Some(count) => Err(Failure::Input(say!(
             "there are only {size} such questions, not {count}; lower --count, or leave it out to get all",
             "这样的题目只有 {size} 道，不足 {count} 道；请减小 --count，或不写它以输出全部"

@@ -23,9 +23,11 @@ super::tables! {
     to_summary: "See your result", "查看成绩";
     score: "{0} of {1} right", "{1} 题答对 {0} 题";
     best: "Your best round: {0} of {1}", "你的最好成绩：{0} / {1}";
-    missed: "Look at these again", "这些情形值得再看看";
+    missed: "The situations that you missed", "你答错的情形";
     none_missed: "Another round has other questions, and may have cases that this one lacked.", "下一轮的题目不同，还可能出现这一轮没有的情形。";
     again_missed: "Practise these again", "针对这些再练一轮";
     again: "Another round", "再练一轮";
+    presented: "That was the last question.", "这一轮的题目到此结束。";
+    reveal: "Show the answer", "揭晓答案";
     start: "Start a round", "开始一轮练习";
 }

@@ -52,6 +52,11 @@ pub trait Kind: Serialize + Sized + 'static {
         let _ = right;
         Vec::new()
     }
+    /// Fields of [`Prompt::state`] as they are after the step. An answered question shows those that have changed.
+    fn state_after(&self, outcome: &Outcome<'_, Self::P>, lang: Lang) -> Vec<Field> {
+        let _ = (outcome, lang);
+        Vec::new()
+    }
     /// What another node shows after the answer, if its plate on the stage does not suit the question.
     fn reveal(node: &Slot<Self::P>, lang: Lang) -> Option<Field> {
         let _ = (node, lang);

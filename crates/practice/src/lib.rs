@@ -14,7 +14,7 @@ pub use kind::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, WrongRule
 pub use kind::{Given, KindInfo};
 #[doc(hidden)]
 pub use pool::Moment;
-pub use prompt::{Choice, Field, Prompt, Value};
+pub use prompt::{Choice, Field, Prompt, RingMark, Value};
 #[doc(hidden)]
 pub use replay::{Marked, Replay, Simulation, reader};
 pub use step::{Outcome, View};

@@ -27,6 +27,20 @@ pub struct Prompt {
     pub event: Vec<Field>,
     /// The headings of that table, beginning with the one above the labels.
     pub headings: Vec<String>,
+    /// What the page also draws on a ring. It repeats values of the fields, which are all that an export has.
+    pub ring: Vec<RingMark>,
+}
+
+/// A value at its place on a ring.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[non_exhaustive]
+pub struct RingMark {
+    /// In hundredths of a turn, clockwise from the top.
+    pub position: u8,
+    /// Its caption, if any, stands beside its position.
+    pub value: Value,
+    /// Whether it is labelled inside the ring, as keys are.
+    pub is_inside: bool,
 }
 
 /// An option of a question.
@@ -95,6 +109,17 @@ impl Prompt {
     /// Sets the table's headings.
     pub fn headings(self, headings: impl IntoIterator<Item = String>) -> Self {
         Self { headings: headings.into_iter().collect(), ..self }
+    }
+
+    /// Adds marks to the ring, each a position from 0 to 99 and a value.
+    pub fn ring(
+        mut self,
+        outside: impl IntoIterator<Item = (u8, Value)>,
+        inside: impl IntoIterator<Item = (u8, Value)>,
+    ) -> Self {
+        let mark = |is_inside| move |(position, value)| RingMark { position, value, is_inside };
+        self.ring.extend(outside.into_iter().map(mark(false)).chain(inside.into_iter().map(mark(true))));
+        self
     }
 
     /// Puts the options in the order of the question with this number, so that a whole class sees the same order.

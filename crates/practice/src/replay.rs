@@ -31,6 +31,8 @@ pub trait Simulation {
     fn mark(&self, kind: usize, variation: u8, lang: Lang) -> Option<Marked>;
     /// The answer if the last step's handler is run again with other parameters, such as a broken variant.
     fn answer_with(&self, params: &Params, kind: usize, variation: u8) -> Option<Answer>;
+    /// See [`Kind::state_after`].
+    fn state_after(&self, kind: usize, variation: u8, lang: Lang) -> Option<Vec<Field>>;
     /// See [`Kind::reveal`].
     fn reveal(&self, kind: usize, variation: u8, node: NodeId, lang: Lang) -> Option<Field>;
     /// Whether an act is possible now.
@@ -50,12 +52,17 @@ pub trait Simulation {
 /// A [`Kind`]'s value as a trait object that can read the answer from a step of the protocol `P`.
 pub trait Marker<P: Protocol>: Given {
     fn mark(&self, outcome: &Outcome<'_, P>, lang: Lang) -> Option<(Answer, String)>;
+    fn state_after(&self, outcome: &Outcome<'_, P>, lang: Lang) -> Vec<Field>;
     fn reveal(&self, node: &Slot<P>, lang: Lang) -> Option<Field>;
 }
 
 impl<K: Kind> Marker<K::P> for K {
     fn mark(&self, outcome: &Outcome<'_, K::P>, lang: Lang) -> Option<(Answer, String)> {
         Some((self.answer(outcome)?, self.truth(outcome, lang)))
+    }
+
+    fn state_after(&self, outcome: &Outcome<'_, K::P>, lang: Lang) -> Vec<Field> {
+        Kind::state_after(self, outcome, lang)
     }
 
     fn reveal(&self, node: &Slot<K::P>, lang: Lang) -> Option<Field> {
@@ -146,6 +153,12 @@ impl<L: Taught> Simulation for Replay<L> {
         let (slot, effects) = (self.world.slot(view.me)?, effects(view.trace, view.trigger));
         let (answer, truth) = given.mark(&outcome(&view, slot.node.as_ref()?, &slot.disk, &effects), lang)?;
         Some(Marked { me: view.me, given, answer, truth })
+    }
+
+    fn state_after(&self, kind: usize, variation: u8, lang: Lang) -> Option<Vec<Field>> {
+        let view = self.view(variation)?;
+        let (slot, effects) = (self.world.slot(view.me)?, effects(view.trace, view.trigger));
+        Some(self.readers[kind](&view)?.state_after(&outcome(&view, slot.node.as_ref()?, &slot.disk, &effects), lang))
     }
 
     fn answer_with(&self, params: &Params, kind: usize, variation: u8) -> Option<Answer> {

@@ -180,6 +180,16 @@ impl Kind for Deliver {
         }))
     }
 
+    fn state_after(&self, outcome: &Outcome<'_, Broadcast>, lang: Lang) -> Vec<Field> {
+        let members = self.shown.len();
+        let held =
+            outcome.disk.held.iter().map(|it| Value::chip(GivenPost::new(it, members).name(), colour(it.id.author)));
+        let shown =
+            Field::new("shown", lang.pick("posts shown", "已显示帖子数"), count_chips(&outcome.disk.shown[..members]));
+        let held = Field::new("held", lang.pick("held back", "暂存"), held).or(lang.pick("nothing", "无"));
+        [shown].into_iter().chain((outcome.disk.held.len() != self.held.len()).then_some(held)).collect()
+    }
+
     fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
         vec![WrongRule::new("show each new post when it arrives", SHOW).only_if(right.has(HOLD) || right.has(RELEASE))]
     }

@@ -58,7 +58,12 @@ impl Kind for Running {
         Case::new("silence", "Silence proves no crash", "静默不能证明崩溃").answered(CANNOT_TELL),
         Case::new("when-sent", "What a heartbeat proves", "心跳能证明什么").answered(YES),
         Case::new("just-heard", "A message tells only of the past", "消息只能说明过去").answered(CANNOT_TELL),
-        Case::new("not-down", "An answer rules out a long outage", "答复排除了长时间宕机").answered(NO),
+        Case::new(
+            "not-down",
+            "A recent heartbeat was answered, so there was no long outage",
+            "最近的心跳得到答复，可见没有长时间宕机",
+        )
+        .answered(NO),
         Case::new("ran-since", "An answer is newer than its heartbeat", "答复一定晚于对应的心跳").answered(YES),
         Case::new("old-news", "A message may be older than it seems", "消息可能比看上去更旧").answered(CANNOT_TELL),
     ];

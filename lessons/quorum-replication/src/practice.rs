@@ -137,6 +137,16 @@ impl Kind for Merge {
         }))
     }
 
+    fn state_after(&self, outcome: &Outcome<'_, Quorums>, lang: Lang) -> Vec<Field> {
+        let register = &outcome.disk.register;
+        let mut values = self.own.values_field("own-values", OWN_TINTS, lang);
+        values.values.extend(self.arriving.values_field("", ARRIVING_TINTS, lang).values);
+        let mut all = self.own.values.iter().chain(&self.arriving.values);
+        values.values.retain(|_| all.next().is_some_and(|value| register.siblings.iter().any(|it| it.value == *value)));
+        let vector = outcome.world.protocol().home_ids().map(|id| register.vector.last_at(id)).collect();
+        vec![values, Version { values: Vec::new(), vector }.vector_field("own", lang)]
+    }
+
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
         let by_sum = match self.arriving.writes().cmp(&self.own.writes()) {
             Ordering::Greater => REPLACE,

@@ -53,7 +53,7 @@ fn adopt(css: &str, add: fn(&Array, &wasm_bindgen::JsValue) -> u32) -> Option<Cs
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The rules.
-    pub css: &'static str,
+    pub css: AttrValue,
 }
 
 /// A style sheet that applies while this component is on the page.
@@ -64,7 +64,7 @@ impl Component for Sheet {
     type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
-        Self(adopt(ctx.props().css, Array::push))
+        Self(adopt(&ctx.props().css, Array::push))
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {

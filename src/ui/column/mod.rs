@@ -88,6 +88,9 @@ pub struct Props {
     /// The name of the tab that is shown.
     #[prop_or(STORY_TAB)]
     pub tab: &'static str,
+    /// Whether presenter mode is on.
+    #[prop_or_default]
+    pub is_presenting: bool,
     /// Whether the card offers *Replay without …*.
     #[prop_or_default]
     pub offers_replay_without: bool,

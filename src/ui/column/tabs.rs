@@ -53,7 +53,9 @@ fn content(prefs: &Prefs, props: &Props, selected: &str) -> Html {
     match selected {
         TASKS_TAB => html! { <TasksPanel ..props.clone() /> },
         BUILD_TAB => build(prefs, props),
-        PRACTICE_TAB => html! { <practice::Loader lesson={props.lesson} {course} {on} /> },
+        PRACTICE_TAB => {
+            html! { <practice::Loader lesson={props.lesson} is_presenting={props.is_presenting} {course} {on} /> }
+        }
         VARIANTS_TAB => variants_panel(
             prefs.lang(),
             &variants::Props { lesson: props.lesson, prose, specs, params, seed, course, on },

@@ -3,17 +3,22 @@
 use crate::ui::browser::focus::BY_POINTER;
 use crate::ui::browser::keyboard::{is_typing, key_name};
 use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::sheet::Sheet;
 use crate::ui::model::command::Command;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 use yew::prelude::*;
 
+const STYLE: &str = include_str!("../../../static/blank.css");
+
 /// The properties of [`Remote`].
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    /// Receives the navigation commands, and `Command::Pause` when the screen is blanked.
-    pub on: Callback<Command>,
+    /// Receives the navigation commands, and `Command::Pause` when the screen is blanked. Without it, the remote only
+    /// blanks the screen.
+    #[prop_or_default]
+    pub on: Option<Callback<Command>>,
 }
 
 /// Handles the remote's keys. While the screen is blank, the next key or click only restores the page.
@@ -34,10 +39,10 @@ pub fn Remote(props: &Props) -> Html {
                         return;
                     }
                     set.set(!is_blank);
-                    if !is_blank {
+                    if let Some(on) = on.as_ref().filter(|_| !is_blank) {
                         on.emit(Command::Pause);
                     }
-                } else if let Some(command) = event.dyn_ref().and_then(navigation) {
+                } else if let Some((on, command)) = on.as_ref().zip(event.dyn_ref().and_then(navigation)) {
                     event.prevent_default();
                     event.stop_immediate_propagation();
                     on.emit(command);
@@ -49,6 +54,7 @@ pub fn Remote(props: &Props) -> Html {
     });
     html! {
         <div role="status">
+            <Sheet css={STYLE} />
             if *is_blank { <div class="hall__blank" data-role="blank"><p class="unseen">{ prefs.strings().more().blank }</p></div> }
         </div>
     }

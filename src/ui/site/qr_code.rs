@@ -4,6 +4,7 @@ use super::share::Shared;
 use crate::strings::Strings;
 use crate::strings::values;
 use crate::ui::browser::classroom_url;
+use crate::ui::browser::sheet::Sheet;
 use crate::ui::widgets::dialog::Dialog;
 use core::fmt::Write as _;
 use qrcodegen::{QrCode, QrCodeEcc, QrSegment, Version};
@@ -36,6 +37,7 @@ pub fn code_dialog(strings: &Strings, shared: &Shared, on_close: &Callback<()>) 
     };
     html! {
         <div class="code" onkeydown={on_key}>
+            <Sheet css={include_str!("../../../static/qr-code.css")} />
             <Dialog title={more.qr_title} {on_close}>{ content }</Dialog>
         </div>
     }

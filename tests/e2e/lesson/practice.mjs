@@ -126,12 +126,31 @@ export default {
     assert.equal(await page.locator(FEEDBACK).count(), 0);
     await press(lesson, 'p');
     await page.locator('.presenter .practice').waitFor();
-    await press(lesson, 'PageDown');
+    await page.setViewportSize({ width: 1024, height: 768 });
+    await page.locator('[data-role=presenter-end]').waitFor();
+    assert.equal(await page.locator('[role=tab]:visible, .practice__marks').count(), 0);
+    await press(lesson, 'b');
+    await page.locator('[data-role=blank]').waitFor();
+    await press(lesson, 'b');
+    await press(lesson, '1');
     await page.locator(FEEDBACK).waitFor();
+    for (let place = 2; place <= 6; place++) {
+      await press(lesson, 'PageDown');
+      assert.notEqual(await shown(lesson, place), first);
+      await press(lesson, 'PageDown');
+      await page.locator(FEEDBACK).waitFor();
+      assert.ok(await lesson.inView(FEEDBACK));
+    }
     await press(lesson, 'PageDown');
-    assert.notEqual(await shown(lesson, 2), first);
+    await page.getByRole('heading', { name: 'That was the last question.' }).waitFor();
     await press(lesson, 'PageUp');
-    assert.equal(await shown(lesson, 1), first);
+    await shown(lesson, 6);
+    for (const mode of [':root:not(.presenter)', '.presenter']) {
+      await press(lesson, 'p');
+      await page.locator(`${mode} .practice`).waitFor();
+      assert.equal(await shown(lesson, 1), first);
+      assert.equal(await page.locator(FEEDBACK).count(), 0, 'a rehearsal leaves no answer showing');
+    }
   },
 
   async 'a node does not see that another was crashed from the tray'(visits) {

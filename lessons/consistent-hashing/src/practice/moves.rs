@@ -76,9 +76,14 @@ impl Kind for Moves {
             "{scale}每个键只存一份，按顺时针方向查找。下列哪些键要迁移到别的节点？"
         );
         let keys = self.keys.iter().map(|key| key.chip().captioned(key.position));
+        let points = self
+            .ring
+            .iter()
+            .map(|it| (it.position as u8, it.chip().captioned(if it.node == *node { change } else { "" })));
         let mut prompt = Prompt::new(situation, question)
             .headings(lang.pick(["position", "node", "change"], ["位置", "节点", "变化"]).map(str::to_owned))
             .event(Field::new("keys", lang.pick("keys' positions", "键的位置"), keys))
+            .ring(points, self.keys.iter().map(|key| (key.position as u8, key.chip())))
             .ordered()
             .choose_all();
         // Questions are chosen so that the options' ids are right about equally often. With the index as the id, the

@@ -41,7 +41,7 @@ impl Kind for Route {
     fn given(view: &View<'_, Ch>) -> Option<Self> {
         let (_, &Message::Ask(_, Op::Put(asked, _))) = view.message()? else { return None };
         let (nodes, replicas) = (&view.disk.view.members.nodes, view.protocol.replicas);
-        // The page shows recent messages, and one about this key would give its owner away.
+        // A router that has just sent a message about this key would not have to work its owner out.
         let is_known = view
             .sent()
             .any(|(_, _, it)| matches!(it, Message::Read { key, .. } | Message::Write { key, .. } if *key == asked));
@@ -68,6 +68,10 @@ impl Kind for Route {
             .state(Field::words("replicas", lang.pick("copies in all", "副本总数"), self.replicas))
             .event(Field::new("key", lang.pick("key", "键"), [self.key.chip()]))
             .event(Field::words("position", lang.pick("hashes to", "哈希位置"), self.key.position))
+            .ring(
+                self.ring.iter().map(|it| (it.position as u8, it.chip())),
+                [(self.key.position as u8, self.key.chip())],
+            )
             .listed(&self.members)
             .choose_all()
     }

@@ -1,7 +1,7 @@
 //! The practice question `isolation/write`: does the database take a write, let it wait, or abort its transaction?
 
 use super::by_name;
-use crate::protocol::{self, Isolation, Key, Level, Lock, Message, Node, Note, Statement};
+use crate::protocol::{self, Database, Isolation, Key, Level, Lock, Message, Node, Note, Statement};
 use crate::words::{name, tint};
 use engine::i18n::{Lang, Text, say};
 use kit::joined;
@@ -48,6 +48,37 @@ impl ClientLock {
     }
 }
 
+fn held_locks(protocol: &Isolation, database: &Database) -> Vec<ClientLock> {
+    let holders = |account: Key| {
+        protocol.client_ids().filter_map(move |id| {
+            let lock = database.transaction(id)?.locks[account as usize]?;
+            Some(ClientLock { client: name(id), account, is_shared: lock == Lock::Shared })
+        })
+    };
+    Key::ALL.into_iter().flat_map(holders).collect()
+}
+
+fn awaited_locks(database: &Database) -> Vec<ClientLock> {
+    let awaited = |&(client, statement)| match statement {
+        Statement::Get(account) => Some(ClientLock { client: name(client), account, is_shared: true }),
+        Statement::Put(account, _) | Statement::Add(account, _) => {
+            Some(ClientLock { client: name(client), account, is_shared: false })
+        }
+        _ => None,
+    };
+    database.waiting.iter().filter_map(awaited).collect()
+}
+
+fn lock_fields(held: &[ClientLock], awaited: &[ClientLock], lang: Lang) -> [Field; 2] {
+    let field = |id, label, locks: &[ClientLock]| {
+        Field::new(id, label, locks.iter().map(|it| it.chip(lang))).or(lang.pick("none", "无"))
+    };
+    [
+        field("locks", lang.pick("locks held", "持有的锁"), held),
+        field("waiting", lang.pick("locks awaited", "等待的锁"), awaited),
+    ]
+}
+
 impl Kind for Write {
     type P = Isolation;
     const ID: &str = "write";
@@ -82,21 +113,11 @@ impl Kind for Write {
         };
         let Node::Database(database) = view.node? else { return None };
         let own = database.transaction(from).filter(|it| it.call.transaction == call.transaction && it.call < call)?;
-        let waiting = match database.waiting[..] {
-            [] => None,
-            [(client, Statement::Get(account))] => Some(ClientLock { client: name(client), account, is_shared: true }),
-            [(client, Statement::Put(account, _) | Statement::Add(account, _))] => {
-                Some(ClientLock { client: name(client), account, is_shared: false })
-            }
-            _ => return None,
-        };
-        let mut locks = Vec::new();
-        for account in Key::ALL {
-            locks.extend(view.protocol.client_ids().filter_map(|id| {
-                let lock = database.transaction(id)?.locks[account as usize]?;
-                Some(ClientLock { client: name(id), account, is_shared: lock == Lock::Shared })
-            }));
+        let (locks, mut awaited) = (held_locks(view.protocol, database), awaited_locks(database));
+        if awaited.len() != database.waiting.len() || awaited.len() > 1 {
+            return None;
         }
+        let waiting = awaited.pop();
         let (level, written_in) = (view.protocol.level, view.disk.newest(account).stamp);
         let given = Self { level, client: name(from), account, began_after: own.snapshot, written_in, locks, waiting };
         (given.locks.len() <= LOCKS_MAX && !given.is_disputed()).then_some(given)
@@ -121,7 +142,7 @@ impl Kind for Write {
             "You lock and check each write when it arrives, not at the commit. In a deadlock, you abort the last to ask. What do you do?",
             "写入一到达你就加锁并检查，不等到提交时。遇到死锁，你中止最后提出请求的一方。你怎么做？",
         );
-        let none = lang.pick("none", "无");
+        let [held, awaited] = lock_fields(&self.locks, self.waiting.as_slice(), lang);
         Prompt::new(
             say!(lang, "{client}'s transaction wants to write {account}.", "{client} 的事务要写 {account}。"),
             question,
@@ -130,14 +151,8 @@ impl Kind for Write {
         .state(Field::words("level", lang.pick("level", "隔离级别"), level))
         .state(Field::words("began", &say!(lang, "{client} began", "{client} 开始于"), began))
         .state(Field::words("version", &say!(lang, "newest {account}", "{account} 的最新版本"), written))
-        .state(
-            Field::new("locks", lang.pick("locks held", "持有的锁"), self.locks.iter().map(|it| it.chip(lang)))
-                .or(none),
-        )
-        .state(
-            Field::new("waiting", lang.pick("locks awaited", "等待的锁"), self.waiting.iter().map(|it| it.chip(lang)))
-                .or(none),
-        )
+        .state(held)
+        .state(awaited)
         .event(Field::new("account", lang.pick("writes to", "写入账户"), [Value::chip(account, tint(*account))]))
         .option(TAKE, lang.pick("Take the write now", "立即执行写入"))
         .option(WAIT, lang.pick("Let the write wait", "让写入等待"))
@@ -156,6 +171,11 @@ impl Kind for Write {
             _ => None,
         });
         option.map(Answer::one)
+    }
+
+    fn state_after(&self, outcome: &Outcome<'_, Isolation>, lang: Lang) -> Vec<Field> {
+        let Node::Database(database) = outcome.node else { return Vec::new() };
+        lock_fields(&held_locks(outcome.world.protocol(), database), &awaited_locks(database), lang).into()
     }
 
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {

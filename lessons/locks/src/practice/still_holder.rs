@@ -50,7 +50,7 @@ impl Kind for StillHolder {
     const VARIATIONS: u8 = 2;
     const CASES: &[Case] = &[
         Case::new("lease-runs", "A lease that has time left", "租约尚未到期").answered(YES),
-        Case::new("lock-lost", "A reply proves that the lock is lost", "答复证明锁已失去").answered(NO),
+        Case::new("lock-lost", "A reply which proves that the lock is lost", "证明锁已失去的答复").answered(NO),
         Case::new("no-reply", "Renewals without a reply", "续期没有回音").answered(CANNOT_TELL),
         Case::new("no-successor", "No new holder during a lease", "租约期内不会有新持有者").answered(NO),
         Case::new("fenced-off", "A refusal proves a newer token", "被拒绝说明已有更新的令牌").answered(YES),

@@ -24,6 +24,13 @@ pub struct Storage {
     write: Option<u64>,
 }
 
+fn stored(number: u64, highest: Token, lang: Lang) -> [Field; 2] {
+    [
+        Field::words("number", lang.pick("number", "数值"), number),
+        token_field("highest", lang.pick("highest token", "最大令牌"), highest),
+    ]
+}
+
 impl Kind for Storage {
     type P = Locks;
     const ID: &str = "storage";
@@ -81,10 +88,11 @@ impl Kind for Storage {
             "A holder reads and then writes, and you apply the same fencing rule to both. What do you do?",
             "持有者先读后写，你对读和写采用同一条防护令牌规则。你怎么做？",
         );
+        let [number, highest] = stored(self.number, self.highest, lang);
         Prompt::new(situation, question)
             .role(lang.pick("storage", "存储"))
-            .state(Field::words("number", lang.pick("number", "数值"), self.number))
-            .state(token_field("highest", lang.pick("highest token", "最大令牌"), self.highest))
+            .state(number)
+            .state(highest)
             .state(Field::words(
                 "silence",
                 lang.pick("last used", "上次使用"),
@@ -103,6 +111,10 @@ impl Kind for Storage {
             _ if outcome.disk.store.highest == self.highest => ACCEPT_AND_KEEP,
             _ => ACCEPT_AND_CHANGE,
         }))
+    }
+
+    fn state_after(&self, outcome: &Outcome<'_, Locks>, lang: Lang) -> Vec<Field> {
+        stored(outcome.disk.store.value, outcome.disk.store.highest, lang).into()
     }
 
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {

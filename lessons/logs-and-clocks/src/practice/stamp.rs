@@ -107,6 +107,15 @@ impl Kind for Receipt {
         (!is_copy && OPTIONS.contains(&number)).then(|| Answer::one(number))
     }
 
+    fn state_after(&self, outcome: &Outcome<'_, Clocks>, lang: Lang) -> Vec<Field> {
+        let Node::Bank(after) = outcome.node else { return Vec::new() };
+        let clock = match self.clock {
+            Clock::Lamport { payment, .. } => Clock::Lamport { own: after.time, payment },
+            Clock::Vector { place, .. } => Clock::Vector { own: after.vector.clone(), payment: Vec::new(), place },
+        };
+        Self { bank: self.bank.clone(), payer: String::new(), clock }.prompt(lang).state
+    }
+
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
         let (own, payment) = match &self.clock {
             Clock::Lamport { own, payment } => (*own, *payment),

@@ -133,6 +133,10 @@ impl Kind for Truncate {
         Some(Answer::one(outcome.disk.log.len()))
     }
 
+    fn state_after(&self, outcome: &Outcome<'_, MessageLog>, lang: Lang) -> Vec<Field> {
+        vec![log_field(&epochs(&outcome.disk.log).unwrap_or_default(), lang).or(lang.pick("empty", "空"))]
+    }
+
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
         let by_offset = match self.event {
             Event::Diverged(limit) => self.log.len().min(limit.offset as usize),

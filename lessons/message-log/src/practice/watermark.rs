@@ -34,6 +34,17 @@ struct Follower {
     copied: u32,
 }
 
+impl Watermark {
+    fn ends_field(&self, senders_end: u32, lang: Lang) -> Field {
+        let ends = [(senders_end, &self.sender), (self.other.copied, &self.other)];
+        Field::new(
+            "copied",
+            lang.pick("known log ends", "已知的日志末尾"),
+            ends.map(|(end, of)| Value::words(end).captioned(&of.name)),
+        )
+    }
+}
+
 impl Kind for Watermark {
     type P = MessageLog;
     const ID: &str = "watermark";
@@ -90,14 +101,13 @@ impl Kind for Watermark {
             ),
             false => question.to_owned(),
         };
-        let copied = [&self.sender, &self.other].map(|it| Value::words(it.copied).captioned(&it.name));
         Prompt::new(say!(lang, "{} fetches from you.", "{} 向你拉取记录。", self.sender.name), question)
             .role(lang.pick("leader", "领导者"))
             .state(log_field(&self.log, lang))
             .state(watermark_field(self.watermark, lang))
             .state(Field::words("in-sync", lang.pick("in-sync set", "同步集合"), self.in_sync.join(" ")))
             .state(Field::words("minimum", lang.pick("minimum set size", "集合大小下限"), self.min_in_sync))
-            .state(Field::new("copied", lang.pick("known log ends", "已知的日志末尾"), copied))
+            .state(self.ends_field(self.sender.copied, lang))
             .event(Field::words("end", lang.pick("its last offset", "它的末尾偏移量"), self.fetch_after))
             .listed(0..=RECORDS_MAX)
     }
@@ -105,6 +115,10 @@ impl Kind for Watermark {
     fn answer(&self, outcome: &Outcome<'_, MessageLog>) -> Option<Answer> {
         let logs_agree = matches!(outcome.sends.last()?, (_, Message::Records { .. }));
         logs_agree.then(|| Answer::one(outcome.disk.watermark))
+    }
+
+    fn state_after(&self, outcome: &Outcome<'_, MessageLog>, lang: Lang) -> Vec<Field> {
+        vec![watermark_field(outcome.disk.watermark, lang), self.ends_field(self.fetch_after, lang)]
     }
 
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {

@@ -28,6 +28,13 @@ struct Request {
     value: Option<Value>,
 }
 
+fn state(promised: Ballot, vote: Option<GivenVote>, lang: Lang) -> [Field; 2] {
+    [
+        Field::new("promised", lang.pick("promised", "已承诺"), [ballot_chip(promised, lang)]),
+        vote_field("vote", lang.pick("accepted", "已接受"), vote, lang),
+    ]
+}
+
 impl Kind for Acceptor {
     type P = Paxos;
     const ID: &str = "acceptor";
@@ -71,10 +78,11 @@ impl Kind for Acceptor {
             Some(_) => say!(lang, "{from} sends you an accept request.", "{from} 发来接受请求。"),
         };
         let request = [Some(ballot_chip(*ballot, lang)), value.map(|it| value_chip(it, lang))];
+        let [promised, vote] = state(self.promised, self.vote, lang);
         Prompt::new(situation, say!(lang, "{} What do you do?", "{}你怎么做？", ballot_order(lang)))
             .role(lang.pick("acceptor", "接受者"))
-            .state(Field::new("promised", lang.pick("promised", "已承诺"), [ballot_chip(self.promised, lang)]))
-            .state(vote_field("vote", lang.pick("accepted", "已接受"), self.vote, lang))
+            .state(promised)
+            .state(vote)
             .event(Field::new("request", lang.pick("request", "请求"), request.into_iter().flatten()))
             .option(PROMISE, lang.pick("Promise, and report no value", "承诺，不报告任何值"))
             .option(PROMISE_AND_REPORT, lang.pick("Promise, and report a value", "承诺，并报告一个值"))
@@ -90,6 +98,10 @@ impl Kind for Acceptor {
             Message::Reject { .. } => REFUSE,
             _ => return None,
         }))
+    }
+
+    fn state_after(&self, outcome: &Outcome<'_, Paxos>, lang: Lang) -> Vec<Field> {
+        state(outcome.disk.promised, outcome.disk.votes.get(&FIRST_INSTANCE).and_then(GivenVote::of), lang).into()
     }
 
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {

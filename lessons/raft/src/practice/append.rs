@@ -104,6 +104,11 @@ impl Kind for Append {
         super::revealed_log(node, lang)
     }
 
+    fn state_after(&self, outcome: &Outcome<'_, Raft>, lang: Lang) -> Vec<Field> {
+        let log = terms(&outcome.disk.log).map(|log| log_field(&log, lang));
+        [term_field("term", outcome.disk.current_term, lang)].into_iter().chain(log).collect()
+    }
+
     fn wrong_rules(&self, right: &Answer) -> Vec<WrongRule> {
         vec![WrongRule::new("delete whatever follows the message's entries", DELETE).only_if(right.has(KEEP))]
     }

@@ -33,6 +33,20 @@ struct Progress {
     match_index: usize,
 }
 
+static MATCH_INDEX: Text = Text::new("match index", "已匹配到");
+
+fn commit_field(index: u64, lang: Lang) -> Field {
+    Field::words("commit", lang.pick("commit index", "已提交到"), index)
+}
+
+fn followers_field<'a>(followers: impl Iterator<Item = &'a Progress>, lang: Lang) -> Field {
+    Field::new(
+        "followers",
+        MATCH_INDEX.get(lang),
+        followers.map(|it| Value::words(it.match_index).captioned(&it.server)),
+    )
+}
+
 impl Kind for Commit {
     type P = Raft;
     const ID: &str = "commit";
@@ -85,8 +99,6 @@ impl Kind for Commit {
             "共有 {} 台服务器。处理完这个答复，你的日志提交到哪个索引？",
             self.followers.len() + 1
         );
-        let followers = self.followers.iter().map(|it| Value::words(it.match_index).captioned(&it.server));
-        let match_label = lang.pick("match index", "已匹配到");
         Prompt::new(
             say!(lang, "{server} has accepted your AppendEntries.", "{server} 接受了你的 AppendEntries。"),
             question,
@@ -94,10 +106,10 @@ impl Kind for Commit {
         .role(GivenRole::Leader.name(lang))
         .state(term_field("term", self.term, lang))
         .state(log_field(&self.log, lang))
-        .state(Field::words("commit", lang.pick("commit index", "已提交到"), self.commit_index))
-        .state(Field::new("followers", match_label, followers))
+        .state(commit_field(self.commit_index as u64, lang))
+        .state(followers_field(self.followers.iter(), lang))
         .event(term_field("reply-term", self.term, lang))
-        .event(Field::words("match", match_label, match_index))
+        .event(Field::words("match", MATCH_INDEX.get(lang), match_index))
         .listed(0..=INDEX_MAX)
     }
 
@@ -107,6 +119,12 @@ impl Kind for Commit {
 
     fn reveal(node: &Slot<Raft>, lang: Lang) -> Option<Field> {
         super::revealed_log(node, lang)
+    }
+
+    fn state_after(&self, outcome: &Outcome<'_, Raft>, lang: Lang) -> Vec<Field> {
+        let followers = self.followers.iter().map(|it| if it.server == self.reply.server { &self.reply } else { it });
+        let commit = outcome.node.server().map(|it| commit_field(it.commit_index, lang));
+        commit.into_iter().chain([followers_field(followers, lang)]).collect()
     }
 
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {

@@ -101,9 +101,9 @@ impl Kind for Electable {
     const FORM: Form = Form::WorkOut;
     const SECTION: &str = "explain.up-to-date";
     const CASES: &[Case] = &[
-        Case::new("three-newest", "The three most up-to-date logs can win", "日志最新的三台都可能当选"),
-        Case::new("equal-logs", "Servers with equal logs vote for each other", "日志相同的服务器可以互相投票"),
-        Case::new("longer-loses", "A longer log cannot win, but a shorter one can", "较长的日志不能当选，较短的却可以"),
+        Case::new("three-newest", "Three logs that are ahead of the other two", "三份日志比另外两份新"),
+        Case::new("equal-logs", "Servers with equal logs", "几台服务器的日志相同"),
+        Case::new("longer-loses", "A long log whose last term is too old", "日志虽长，末条任期却太旧"),
     ];
 
     fn rule(lang: Lang) -> &'static str {
@@ -180,8 +180,8 @@ impl Kind for Kept {
     const FORM: Form = Form::WorkOut;
     const SECTION: &str = "explain.old-entries";
     const CASES: &[Case] = &[
-        Case::new("on-a-minority", "An entry on a minority can be lost", "只在少数派上的条目可能丢失"),
-        Case::new("on-a-majority", "An entry on a majority can still be lost", "已在多数派上的条目仍可能丢失"),
+        Case::new("on-a-minority", "An unsafe entry on a minority", "少数派上不安全的条目"),
+        Case::new("on-a-majority", "An entry that is on a majority, and yet unsafe", "已在多数派上却仍不安全的条目"),
     ];
 
     fn rule(lang: Lang) -> &'static str {

@@ -105,6 +105,15 @@ impl Kind for Vote {
         super::revealed_log(node, lang)
     }
 
+    fn state_after(&self, outcome: &Outcome<'_, Raft>, lang: Lang) -> Vec<Field> {
+        let term = outcome.disk.current_term;
+        let earlier_vote = self.voted_for.as_deref().filter(|_| term == self.term);
+        let vote = outcome.disk.voted_for.map(|_| earlier_vote.unwrap_or(&self.request.from));
+        let role = outcome.node.server().map(|it| GivenRole::of(it.role)).filter(|role| *role != self.role);
+        let role = role.map(|role| Field::words("role", lang.pick("role", "角色"), role.name(lang)));
+        role.into_iter().chain([term_field("term", term, lang), vote_field(vote, term, lang)]).collect()
+    }
+
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
         let Request { from, term, last_index, .. } = &self.request;
         let may_vote = *term > self.term || *term == self.term && self.voted_for.as_ref().is_none_or(|it| it == from);

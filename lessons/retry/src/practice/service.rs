@@ -87,6 +87,16 @@ impl Kind for Service {
         }
     }
 
+    fn state_after(&self, outcome: &Outcome<'_, Retry>, lang: Lang) -> Vec<Field> {
+        let look_up = |sequence| {
+            Some(Stored {
+                key: sequence,
+                receipt: outcome.disk.receipts.receipt(Key { client: FIRST_CLIENT, sequence })?,
+            })
+        };
+        Self { stored: (1..=KEY_MAX).filter_map(look_up).collect(), ..*self }.prompt(lang).state
+    }
+
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
         vec![WrongRule::new("charge the first attempt, and no other", if self.attempt == 1 { CHARGE } else { REPEAT })]
     }

@@ -53,7 +53,7 @@ impl Kind for Committed {
         Case::new("in-doubt", "Silence after a yes vote", "同意之后没有回音").answered(CANNOT_TELL),
         Case::new("before-the-vote", "No commit without your vote", "没有你的票就不能提交").answered(NO),
         Case::new("booking-unseen", "The banks book one by one", "各银行先后记账").answered(CANNOT_TELL),
-        Case::new("vote-unseen", "An abort does not reveal the votes", "从中止看不出投票情况").answered(CANNOT_TELL),
+        Case::new("vote-unseen", "An abort that leaves a vote unknown", "中止之后仍不知道某一票").answered(CANNOT_TELL),
     ];
 
     fn rule(lang: Lang) -> &'static str {

@@ -100,6 +100,10 @@ impl Kind for Coordinator {
         Some(Answer::one(decision.unwrap_or(WAIT)))
     }
 
+    fn state_after(&self, outcome: &Outcome<'_, Transactions>, lang: Lang) -> Vec<Field> {
+        vec![log_field(outcome.disk.state(FIRST).map(|it| record_value(it, lang)), lang)]
+    }
+
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
         vec![WrongRule::new("a majority of yes votes is enough", COMMIT).only_if(matches!(self.event, Event::Yes(_)))]
     }

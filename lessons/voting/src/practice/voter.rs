@@ -84,12 +84,11 @@ impl Kind for Voter {
                 .event(Field::new("answer", lang.pick("answer", "答案"), [chip(vote)])),
             None => Prompt::new(lang.pick("The voting deadline has come.", "表决的截止时间到了。"), question),
         };
-        let counted = self.counted.iter().map(|vote| chip(vote).captioned(&vote.from));
         prompt
             .role(lang.pick("voter", "表决器"))
             .state(Field::words("modules", lang.pick("modules", "模块数"), self.modules))
             .state(Field::words("input", lang.pick("latest input", "最新输入"), format!("#{}", self.input)))
-            .state(Field::new("counted", lang.pick("its votes so far", "它已有的票"), counted))
+            .state(self.votes_field(self.counted.iter(), lang))
             .option(OUTPUT, lang.pick("Output a value", "输出一个值"))
             .option(WAIT, lang.pick("Wait for more answers", "等待更多答案"))
             .option(GIVE_UP, lang.pick("Report that there is no majority", "报告没有多数"))
@@ -101,6 +100,10 @@ impl Kind for Voter {
             Some(Note::NoMajority { .. }) => GIVE_UP,
             _ => WAIT,
         }))
+    }
+
+    fn state_after(&self, _: &Outcome<'_, Voting>, lang: Lang) -> Vec<Field> {
+        vec![self.votes_field(self.votes(), lang)]
     }
 
     fn wrong_rules(&self, _: &Answer) -> Vec<WrongRule> {
@@ -166,6 +169,11 @@ impl Kind for Voter {
 }
 
 impl Voter {
+    fn votes_field<'a>(&self, votes: impl Iterator<Item = &'a Vote>, lang: Lang) -> Field {
+        let chips = votes.map(|vote| Value::chip(vote.value, self.tint(vote.value)).captioned(&vote.from));
+        Field::new("counted", lang.pick("its votes so far", "它已有的票"), chips)
+    }
+
     fn tint(&self, value: u32) -> Tint {
         let place = self.counted.iter().take_while(|it| it.value != value).count();
         TINTS[place % TINTS.len()]

@@ -9,19 +9,17 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-pub fn listen(on_press: Callback<Press>, on_command: Callback<Command>) -> Option<EventListener> {
+pub fn listen(on_press: Callback<Press>, on_command: Callback<Command>, is_presenting: bool) -> Option<EventListener> {
     let (window, options) = (web_sys::window()?, EventListenerOptions::enable_prevent_default());
     Some(EventListener::new_with_options(&window, "keydown", options, move |event| {
         let Some(event) = event.dyn_ref::<KeyboardEvent>().filter(|it| !is_typing(it) && !it.repeat()) else { return };
-        let (key, is_presenting) = (key_name(event), is_on_page(".presenter"));
+        let key = key_name(event);
         // Outside presenter mode, no key checks an answer or begins a round.
         let may_go_on = is_presenting || is_on_page(".practice__feedback");
         let is_on_control = is_on_page(":is(a, button, summary):focus");
         match &*key {
             // Screen readers use letters with Shift to move backwards. Some layouts need Shift for a digit.
             _ if event.shift_key() && event.key().parse::<u8>().is_err() => return,
-            // A clicker's button for a blank screen sends this letter.
-            "b" if is_presenting => return,
             "PageDown" | "ArrowDown" if is_presenting => on_press.emit(Press::Forward),
             "PageUp" | "ArrowUp" if is_presenting => on_press.emit(Press::Back),
             " " if is_presenting && !is_on_control => on_press.emit(Press::Forward),

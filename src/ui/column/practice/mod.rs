@@ -49,6 +49,9 @@ pub struct Props {
     pub lesson: &'static str,
     pub course: Option<Rc<Part>>,
     pub on: Callback<Command>,
+    /// A class gets large questions, and no score.
+    #[prop_or_default]
+    pub is_presenting: bool,
     /// The address of a quiz or of its answers, which is shown in place of the tab's round.
     #[prop_or_default]
     pub quiz: Option<LessonRoute>,

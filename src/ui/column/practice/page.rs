@@ -58,27 +58,33 @@ pub fn PracticePage(props: &Props) -> Html {
 fn RoundPage(&Props { practice, ref tab }: &Props) -> Html {
     let prefs = use_prefs();
     let (lang, lesson) = (prefs.lang(), tab.lesson);
-    let round = use_state_eq(|| {
+    let own = use_state_eq(|| {
         let request = Request::of(practice, &site_url::asked(), lang).unwrap_or(Request::Any);
         Round::open(practice, request, saved_round(lesson).as_deref(), random_seed())
     });
+    // A presentation has a round of its own, which is not kept. The learner's round waits meanwhile.
+    let (presented, is_presenting) = (use_state_eq(|| None::<Round>), tab.is_presenting);
+    let round = if is_presenting { (*presented).clone().unwrap_or_else(|| own.for_class()) } else { (*own).clone() };
     let moment = round.turn().map(|turn| turn.moment);
     let question = use_memo((moment, lang), |_| moment.map(|moment| Question::new(practice, moment, lang)));
     let on_press = {
-        let (round, question) = (round.clone(), question.clone());
+        let (round, question, own, presented) = (round.clone(), question.clone(), own.setter(), presented.setter());
         keys::without_double_presses(Callback::from(move |press| {
-            let mut next = (*round).clone();
+            let mut next = round.clone();
             match (press, &*question) {
                 (Press::Forward, None) => next = next.next(practice, random_seed()),
                 (_, question) => next.press(press, question.as_ref()),
             }
-            round.set(next);
+            if is_presenting { presented.set(Some(next)) } else { own.set(next) }
         }))
     };
-    use_effect_with(((*round).clone(), lang), move |(round, _)| {
+    use_effect_with((round.clone(), lang, is_presenting), move |(round, ..)| {
         set_in_address(PRACTICE, Some(&moment.map_or_else(|| "1".to_owned(), |it| address_name(practice, &it))));
-        save_round(lesson, &round.save(practice));
-        round.score().inspect(|score| keep_score(lesson, *score));
+        if !is_presenting {
+            presented.set(None);
+            save_round(lesson, &round.save(practice));
+            round.score().inspect(|score| keep_score(lesson, *score));
+        }
     });
     use_keys_and_focus(&round, &on_press, tab);
     match (&*question, round.turn()) {
@@ -103,12 +109,17 @@ fn RoundPage(&Props { practice, ref tab }: &Props) -> Html {
 pub fn use_keys_and_focus(round: &Round, on_press: &Callback<Press>, tab: &super::Props) {
     let prefs = use_prefs();
     let moment = round.turn().map(|turn| turn.moment);
-    use_effect_with((on_press.clone(), tab.on.clone(), prefs.settings.keys), |(on_press, on_command, has_keys)| {
-        let listener = has_keys.then(|| keys::listen(on_press.clone(), on_command.clone()));
+    use_effect_with((on_press.clone(), tab.clone(), prefs.settings.keys), |(on_press, tab, has_keys)| {
+        let listener = has_keys.then(|| keys::listen(on_press.clone(), tab.on.clone(), tab.is_presenting));
         move || drop(listener)
     });
-    use_effect_with((moment, round.turn().is_some_and(|it| it.is_right.is_some())), |(_, is_answered)| {
-        move_focus(*is_answered)
+    let is_answered = round.turn().is_some_and(|it| it.is_right.is_some());
+    use_effect_with((moment, is_answered, tab.is_presenting), |&(_, is_answered, is_presenting)| {
+        move_focus(is_answered);
+        // The lecturer enters the class's answer by its digit, without tabbing there first.
+        if is_presenting && !is_answered {
+            focus_on(".practice__options");
+        }
     });
 }
 

@@ -52,7 +52,7 @@ impl QuestionView<'_> {
             <div key={id.clone()} class="practice" data-question={id.clone()}>
                 <div class="practice__head">
                     { self.banner.clone() }
-                    <p id="practice-count">{ count }{ progress(self.round) }</p>
+                    <p id="practice-count">{ count }if !self.tab.is_presenting { { progress(self.round) } }</p>
                     <h2 class="practice__title" tabindex="-1" aria-describedby="practice-count">
                         <span>{ question.identity() }</span>{ " " }{ &question.prompt.situation }
                     </h2>
@@ -61,16 +61,17 @@ impl QuestionView<'_> {
                 { markup(history) }
                 <div class="practice__ask">
                     <p id="practice-task">{ question.task() }</p>
-                    <div class={classes!("practice__options", are_short.then_some("practice__options--short"))} role="group" aria-labelledby="practice-task">
+                    <div class={classes!("practice__options", are_short.then_some("practice__options--short"))} role="group" aria-labelledby="practice-task"
+                        tabindex={self.tab.is_presenting.then_some("-1")}>
                         { for options.iter().enumerate().map(|(index, option)| self.option(index, option)) }
                     </div>
                     if is_answered { { self.feedback() } }
-                    <details open={self.turn.is_right == Some(false) && twins.is_empty()}>
+                    <details open={self.turn.is_right == Some(false) && twins.is_empty() && !self.tab.is_presenting}>
                         <summary>{ strings.show_rule }</summary><p>{ (question.kind().rule)(question.lang) }</p>
                     </details>
                 </div>
                 if !twins.is_empty() { <section class="practice__twins" aria-label={strings.both_runs} tabindex="0">{ markup(twins) }</section> }
-                if is_answered || self.round.needs_check(question) { { self.buttons() } }
+                if is_answered || self.round.needs_check(question) || self.tab.is_presenting { { self.buttons() } }
             </div>
         }])
     }
@@ -79,12 +80,17 @@ impl QuestionView<'_> {
         let (is_unanswered, is_chosen) = (self.turn.is_right.is_none(), self.turn.has_chosen(index));
         let (is_right, is_multi_select) =
             (!is_unanswered && self.question.answer.has(&option.id), self.question.prompt.is_choose_all);
-        let key = char::from(b'A' + index as u8);
-        let keys = option_digit(&self.question.prompt, index).map_or(key.to_string(), |digit| format!("{key} {digit}"));
+        let (letter, digit) = (char::from(b'A' + index as u8).to_string(), option_digit(&self.question.prompt, index));
+        let digit = digit.map(|it| it.to_string()).unwrap_or_default();
+        // A clicker sends B for a blank screen, so a class votes by digits. An option that is a digit needs none above it.
+        let (key, keys) = match self.tab.is_presenting {
+            true => (if digit == option.text { String::new() } else { digit.clone() }, digit),
+            false => (letter.clone(), format!("{letter} {digit}")),
+        };
         let (class, symbol, verdict) = match is_right {
-            true => (Some("is-right"), '✓', self.strings.right_option),
-            false if is_chosen && !is_unanswered => (Some("is-wrong"), '✕', self.strings.wrong_option),
-            false => (None, key, ""),
+            true => (Some("is-right"), "✓", self.strings.right_option),
+            false if is_chosen && !is_unanswered => (Some("is-wrong"), "✕", self.strings.wrong_option),
+            false => (None, &*key, ""),
         };
         html! {
             <button type="button" {class} data-option={option.id.clone()} aria-keyshortcuts={keys}
@@ -138,10 +144,11 @@ impl QuestionView<'_> {
 
     fn buttons(&self) -> Html {
         let Self { strings, turn, round, on_press, .. } = self;
-        let is_ready = turn.is_right.is_some() || !turn.is_blank();
+        let is_ready = turn.is_right.is_some() || !turn.is_blank() || self.tab.is_presenting;
         let label = match turn.is_right {
+            None if self.tab.is_presenting => strings.reveal,
             None => strings.check,
-            Some(_) if round.shown() + 1 == round.turns().len() => strings.to_summary,
+            Some(_) if round.shown() + 1 == round.turns().len() && !self.tab.is_presenting => strings.to_summary,
             Some(_) => strings.next,
         };
         html! {

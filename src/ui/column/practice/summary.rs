@@ -15,14 +15,18 @@ pub fn draw(practice: &Practice, round: &Round, tab: &Props, on_press: &Callback
     let out_of_all = |words, score: usize| fill(words, &[&score.to_string(), &QUESTIONS.to_string()]);
     html! {
         <div class="page practice-summary">
-            <h2 class="practice__title" tabindex="-1">{ round.score().map(|it| out_of_all(strings.score, it)) }</h2>
-            <p>{ progress(round) }{ best_score(tab.lesson).map(|it| out_of_all(strings.best, it)) }</p>
-            if missed.is_empty() { <p>{ strings.none_missed }</p> }
-            { missed_cases(practice, round, tab, lang) }
+            if tab.is_presenting {
+                <h2 class="practice__title" tabindex="-1">{ strings.presented }</h2>
+            } else {
+                <h2 class="practice__title" tabindex="-1">{ round.score().map(|it| out_of_all(strings.score, it)) }</h2>
+                <p>{ progress(round) }{ best_score(tab.lesson).map(|it| out_of_all(strings.best, it)) }</p>
+                if missed.is_empty() { <p>{ strings.none_missed }</p> }
+                { missed_cases(practice, round, tab, lang) }
+            }
             <div class="practice__buttons">
                 { back_button(on_press, strings) }
                 <button type="button" class="btn btn--primary practice__next" onclick={on_press.reform(|_| Press::Forward)}>
-                    { if missed.is_empty() { strings.again } else { strings.again_missed } }{ icon(Sign::Onward) }
+                    { if missed.is_empty() || tab.is_presenting { strings.again } else { strings.again_missed } }{ icon(Sign::Onward) }
                 </button>
             </div>
         </div>

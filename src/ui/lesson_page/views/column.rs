@@ -73,7 +73,7 @@ fn tabs(view: &View, prose: Prose) -> Html {
             tasks={snapshot.tasks.clone()} {task} {conditions} is_at_work={player.can_undo() || player.overlays().is_tray_open()}
             specs={Specs(run.param_specs())} params={run.params().clone()} seed={run.seed()} link={&view.queries.link}
             own={modes.shown().is_own() && !modes.is_autoplay()} watched={modes.shown().watched().map(str::to_owned)}
-            tab={modes.tab()} {play} on={&on.command} offers_replay_without={cards::offered_replay_without(player).is_some()} />
+            tab={modes.tab()} is_presenting={player.panels().is_presenting()} {play} on={&on.command} offers_replay_without={cards::offered_replay_without(player).is_some()} />
     }
 }
 

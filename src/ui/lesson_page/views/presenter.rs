@@ -22,7 +22,17 @@ pub const STYLE: &str = include_str!("../../../../static/hall.css");
 
 pub fn presenter(view: &View, model: &LessonModel) -> Html {
     if view.player.modes().tab() == PRACTICE_TAB {
-        return html! { <Awake /> };
+        let strings = view.strings.more();
+        return html! {
+            <>
+                <Awake />
+                <Remote />
+                <div class="practice__lectern" role="group" aria-label={view.strings.presenter}>
+                    { icon_button(view, strings.qr_title, "Q", "code", Command::ShowQrCode, Sign::Code) }
+                    { icon_button(view, strings.presenter_end, "P", "presenter-end", Command::TogglePresenter, Sign::Close) }
+                </div>
+            </>
+        };
     }
     // Without a caption, the text column has the title, the warning and the question.
     let has_caption = view.player.panels().has_caption();
@@ -30,7 +40,7 @@ pub fn presenter(view: &View, model: &LessonModel) -> Html {
         <>
             <Sheet css={STYLE} />
             <Awake />
-            <Remote on={&view.on.command} />
+            <Remote on={view.on.command.clone()} />
             if has_caption { <h1 class="unseen">{ view.lesson_title() }</h1>{ warnings::changed_protocol(view) } }
             <div class="hall__caption">{ caption(view) }</div>
             <div class="hall__slides" aria-live="polite">{ slides::current_slide(view, model) }</div>

@@ -5,6 +5,7 @@ pub mod attempt;
 mod markup;
 pub mod perspective;
 pub mod picture;
+mod ring;
 pub mod round;
 #[cfg(test)]
 mod tests;

@@ -8,6 +8,7 @@
 
 use super::markup::{Deciding, element, fields, node_heading, outage, own_node, revealed_node, table, text};
 use super::perspective::{Event, Group, Perspective};
+use super::ring::ring;
 use super::twins;
 use crate::i18n::{Lang, say};
 use crate::questions::Question;
@@ -42,13 +43,23 @@ impl Picture {
             Perspective::of(&*question.run, question.marked.me, *lang).filter(|_| form != Form::WorkOut)
         else {
             // A calculation shows only its given values.
-            let main = element("div", "whole", &(table(&prompt.headings, &prompt.state, deciding) + &event));
+            let values = element("div", "whole__values", &(table(&prompt.headings, &prompt.state, deciding) + &event));
+            let main = element("div", "whole", &(ring(&prompt.ring) + &values));
             return Self { main, ..Self::default() };
         };
-        let own = own_node(perspective.reader, perspective.me, &prompt.role, &fields(&prompt.state, deciding), *lang);
         let twins = is_answered.then(|| twins::both_runs(question, &perspective)).flatten();
         // Reveal the other nodes' state, unless twins are shown, which make the point that it could be either.
         let revealed = (is_answered && twins.is_none()).then(|| question.practice.replay(moment.link)).flatten();
+        let mut state = fields(&prompt.state, deciding);
+        if let Some(run) = revealed.as_ref().filter(|_| form == Form::Do) {
+            let mut changed = run.state_after(moment.kind, moment.variation, *lang).unwrap_or_default();
+            changed.retain(|field| !prompt.state.contains(field));
+            let [before, now] = lang
+                .pick(["Before this step", "Now"], ["这一步之前", "现在"])
+                .map(|when| text("p", "party__when", when));
+            state = if changed.is_empty() { before + &state } else { before + &state + &now + &fields(&changed, &[]) };
+        }
+        let own = own_node(perspective.reader, perspective.me, &prompt.role, &state, *lang);
         let draw_node = |id| match &revealed {
             Some(run) => {
                 revealed_node(perspective.reader, id, run.reveal(moment.kind, moment.variation, id, *lang), *lang)
@@ -60,7 +71,12 @@ impl Picture {
         // The sender may have changed since it sent its message.
         let remark =
             revealed.as_ref().map_or("", |_| lang.pick("The others, as they are by now", "其他节点此刻的状态"));
-        let remark = text("p", "perspective__remark", remark);
+        let others = match ring(&prompt.ring) {
+            ring if ring.is_empty() => {
+                text("p", "perspective__remark", remark) + &other_nodes(&perspective, &draw_node)
+            }
+            ring => ring,
+        };
         // No question needs earlier messages, but twins must be seen to have the same.
         let title = lang.pick("What has reached you: the same in both runs", "你收到的一切：两次运行完全相同");
         let shows_last_reaction = false;
@@ -68,7 +84,7 @@ impl Picture {
             main: element(
                 "div",
                 "perspective",
-                &(remark + &surroundings(&perspective, &event, &draw_node) + &own + &handler_effects),
+                &(others + &arrival(&perspective, &event, &draw_node) + &own + &handler_effects),
             ),
             history: twins.as_ref().map(|_| history(&perspective, title, shows_last_reaction)).unwrap_or_default(),
             twins: twins.unwrap_or_default(),
@@ -92,12 +108,13 @@ impl Picture {
             .events
             .first()
             .map(|it| text("p", "", &it.description) + &text("p", "quiet", &perspective.ago(it.at)));
+        let draw_node = |id| unknown_node(&perspective, id, &perspective.heard(id));
         let main = element(
             "div",
             "perspective perspective--live",
-            &(surroundings(&perspective, &latest.unwrap_or_default(), &|id| {
-                unknown_node(&perspective, id, &perspective.heard(id))
-            }) + &own),
+            &(other_nodes(&perspective, &draw_node)
+                + &arrival(&perspective, &latest.unwrap_or_default(), &draw_node)
+                + &own),
         );
         let title = lang.pick("What has reached you lately", "你最近收到了什么");
         let shows_last_reaction = true;
@@ -109,8 +126,8 @@ fn unknown_node(perspective: &Perspective, id: NodeId, remark: &str) -> String {
     element("div", "party party--unknown", &(node_heading(perspective.reader, id, "?") + &text("p", "", remark)))
 }
 
-/// Draws the other nodes, each with `draw_node`, and a card for the latest event, with `content` as its body.
-fn surroundings(perspective: &Perspective, content: &str, draw_node: &dyn Fn(NodeId) -> String) -> String {
+/// Draws the other nodes, each with `draw_node`.
+fn other_nodes(perspective: &Perspective, draw_node: &dyn Fn(NodeId) -> String) -> String {
     let sender = perspective.events.first().and_then(|it| it.from);
     // In a large system, draw only nodes that the learner has heard from.
     let is_shown = |id: &NodeId| perspective.others.len() <= OTHERS_MAX || perspective.last_heard(*id).is_some();
@@ -121,6 +138,12 @@ fn surroundings(perspective: &Perspective, content: &str, draw_node: &dyn Fn(Nod
     if let more @ 1.. = perspective.others.len() - shown.len() {
         others += &text("li", "quiet", &say!(perspective.lang, "{more} other nodes", "另有 {more} 个节点"));
     }
+    element("ul", "perspective__others", &others)
+}
+
+/// Draws a card for the latest event, with `content` as its body, and its sender with `draw_node`.
+fn arrival(perspective: &Perspective, content: &str, draw_node: &dyn Fn(NodeId) -> String) -> String {
+    let sender = perspective.events.first().and_then(|it| it.from);
     let arrival = perspective.events.first().map(|event| {
         let from = sender
             .map(|id| say!(perspective.lang, "from {}", "来自 {}", perspective.reader.name(id)))
@@ -138,7 +161,7 @@ fn surroundings(perspective: &Perspective, content: &str, draw_node: &dyn Fn(Nod
         "perspective__sender",
         &sender.filter(|id| *id != perspective.me).map(draw_node).unwrap_or_default(),
     );
-    element("ul", "perspective__others", &others) + &sender + &arrival.unwrap_or_default()
+    sender + &arrival.unwrap_or_default()
 }
 
 /// What the real handler did with the latest event.

@@ -5,7 +5,7 @@
 
 use crate::homework::query::{unstuck, value};
 use crate::i18n::{Lang, say};
-use crate::questions::{Question, address_name, draw, is_same_case};
+use crate::questions::{Preference, Question, address_name, draw, is_same_case};
 use crate::quizzes::is_right;
 use crate::ui::model::route::PRACTICE;
 use kit::joined;
@@ -83,6 +83,10 @@ pub struct Turn {
 }
 
 impl Turn {
+    fn open(moment: Moment) -> Self {
+        Self { moment, chosen: 0, is_right: None }
+    }
+
     pub fn has_chosen(&self, option: usize) -> bool {
         self.chosen >> option & 1 == 1
     }
@@ -118,23 +122,21 @@ impl Round {
         match (request, saved) {
             (Request::Any, Some(saved)) => saved,
             (Request::Question(asked), Some(saved)) if saved.turn().is_some_and(|it| it.moment == asked) => saved,
-            (Request::Any, None) => Self::of(practice, draw(pool, QUESTIONS, &[], seed)),
+            (Request::Any, None) => Self::drawn(practice, pool, Preference::default(), seed),
             (Request::Kind(kind), _) => {
                 pool.retain(|it| it.kind == kind);
-                Self::of(practice, draw(pool, QUESTIONS, &[], seed))
+                Self::drawn(practice, pool, Preference::default(), seed)
             }
             (Request::Question(moment), _) => {
-                pool.retain(|it| *it != moment);
-                let mut round = Self::of(practice, draw(pool, QUESTIONS - 1, &[], seed));
-                round.turns.insert(0, Turn { moment, chosen: 0, is_right: None });
-                round
+                pool.retain(|it| *it == moment || !is_same_case(it, &moment));
+                Self::drawn(practice, pool, Preference { due: &[moment], seen: &[] }, seed)
             }
         }
     }
 
     /// A quiz's round, whose first questions were answered with the options of these ids. It shows what follows them.
     pub fn answered(practice: &'static Practice, moments: &[Moment], answers: &[Vec<String>]) -> Self {
-        let mut turns = Vec::from_iter(moments.iter().map(|&moment| Turn { moment, chosen: 0, is_right: None }));
+        let mut turns = Vec::from_iter(moments.iter().copied().map(Turn::open));
         for (turn, ids) in turns.iter_mut().zip(answers) {
             let question = Question::new(practice, turn.moment, Lang::En);
             let options = question.prompt.options.iter().enumerate();
@@ -149,20 +151,28 @@ impl Round {
         Self { shown: 0, ..self }
     }
 
-    /// A round of other questions, which has each case that was missed in this one.
-    pub fn next(&self, practice: &Practice, seed: u64) -> Self {
-        let mut pool = practice.moments();
-        pool.retain(|moment| self.turns.iter().all(|it| it.moment != *moment));
-        Self::of(practice, draw(pool, QUESTIONS, &self.missed(), seed))
+    /// This round's questions, all open, as a class gets them. A finished round begins again.
+    pub fn for_class(&self) -> Self {
+        let turns = self.turns.iter().map(|it| Turn::open(it.moment)).collect();
+        Self { turns, shown: if self.score().is_some() { 0 } else { self.shown }, is_graded: false }
     }
 
-    /// A round of these questions. Those from the first, easier half of their kind's cases come first. Sorting fully by
+    /// A round of other questions. It begins with each case that was missed in this one.
+    pub fn next(&self, practice: &Practice, seed: u64) -> Self {
+        let seen = Vec::from_iter(self.turns.iter().map(|it| it.moment));
+        let mut pool = practice.moments();
+        pool.retain(|moment| !seen.contains(moment));
+        Self::drawn(practice, pool, Preference { due: &self.missed(), seen: &seen }, seed)
+    }
+
+    /// After the questions that are due come those from the first, easier half of their kind's cases. Sorting fully by
     /// case would hint at the answers.
-    fn of(practice: &Practice, moments: Vec<Moment>) -> Self {
+    fn drawn(practice: &Practice, pool: Vec<Moment>, preference: Preference, seed: u64) -> Self {
+        let mut due = draw(pool, QUESTIONS, preference, seed);
+        let rest = due.split_off(preference.due.len());
         let (easy, hard): (Vec<_>, Vec<_>) =
-            moments.into_iter().partition(|it| it.case * 2 < practice.kinds[it.kind].cases.len());
-        let turns = easy.into_iter().chain(hard).map(|moment| Turn { moment, chosen: 0, is_right: None });
-        Self { turns: turns.collect(), shown: 0, is_graded: false }
+            rest.into_iter().partition(|it| it.case * 2 < practice.kinds[it.kind].cases.len());
+        Self { turns: [due, easy, hard].into_iter().flatten().map(Turn::open).collect(), shown: 0, is_graded: false }
     }
 
     pub fn turns(&self) -> &[Turn] {
@@ -207,10 +217,10 @@ impl Round {
         self.turns.iter().map(|it| it.is_right.map(usize::from)).sum()
     }
 
-    /// One question of each case that was missed.
+    /// One question of each case that was missed. One that was only revealed to a class is not missed.
     pub fn missed(&self) -> Vec<Moment> {
         let mut missed = Vec::new();
-        for turn in self.turns.iter().filter(|it| it.is_right == Some(false)) {
+        for turn in self.turns.iter().filter(|it| it.is_right == Some(false) && !it.is_blank()) {
             if !missed.iter().any(|it| is_same_case(it, &turn.moment)) {
                 missed.push(turn.moment);
             }

@@ -7,6 +7,7 @@ use crate::i18n::Lang::{self, En};
 use crate::lessons::practice::{IDS, find};
 use crate::questions::{Question, is_same_case};
 use practice::{Moment, Practice};
+use std::collections::BTreeSet;
 
 fn raft() -> &'static Practice {
     find("raft").unwrap()
@@ -32,7 +33,7 @@ fn answer(round: &mut Round, is_right: bool) {
 }
 
 #[test]
-fn a_round_mixes_the_kinds_and_the_next_has_each_missed_case_in_another_question() {
+fn a_round_mixes_the_kinds_and_the_next_begins_with_each_missed_case_in_another_question() {
     for seed in 0..5 {
         let mut round = Round::open(raft(), Request::Any, None, seed);
         assert!((0..raft().kinds.len()).all(|kind| round.turns().iter().any(|it| it.moment.kind == kind)));
@@ -43,8 +44,50 @@ fn a_round_mixes_the_kinds_and_the_next_has_each_missed_case_in_another_question
         assert_eq!((round.score(), round.turn()), (Some(4), None));
         let next = round.next(raft(), seed);
         for missed in [1, 4].map(|index| round.turns()[index].moment) {
-            assert!(next.turns().iter().any(|it| is_same_case(&it.moment, &missed) && it.moment != missed));
+            assert!(next.turns()[..2].iter().any(|it| is_same_case(&it.moment, &missed) && it.moment != missed));
         }
+    }
+}
+
+#[test]
+fn no_case_comes_twice_while_another_is_unused() {
+    for (practice, seed) in IDS.iter().map(|id| find(id).unwrap()).flat_map(|it| (0..10).map(move |seed| (it, seed))) {
+        let cases: usize = practice.kinds.iter().map(|kind| kind.cases.len()).sum();
+        for request in [Request::Any, Request::Question(practice.moments()[seed as usize])] {
+            let first = Round::open(practice, request, None, seed);
+            for round in [first.next(practice, seed), first] {
+                let used = BTreeSet::from_iter(round.turns().iter().map(|it| (it.moment.kind, it.moment.case)));
+                assert_eq!((used.len(), round.turns().len()), (cases.min(QUESTIONS), QUESTIONS), "{round:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_class_gets_a_rehearsed_round_from_its_first_open_question() {
+    let mut round = Round::open(raft(), Request::Any, None, 1);
+    let fresh = round.clone();
+    (0..QUESTIONS).for_each(|_| answer(&mut round, true));
+    assert_eq!(round.for_class(), fresh);
+}
+
+#[test]
+fn an_answered_question_shows_what_the_step_has_changed_and_hashing_has_its_ring() {
+    let picture = |lesson: &str, name: &str, is_answered| {
+        let practice = find(lesson).unwrap();
+        let Ok(Request::Question(moment)) = Request::of(practice, &format!("?practice={name}"), En) else {
+            panic!("{name}")
+        };
+        Picture::of_question(&Question::new(practice, moment, En), is_answered).main
+    };
+    let appended = picture("raft", "append.40", true);
+    let (before, now) = appended.split_once(">Now<").unwrap();
+    let entries =
+        |html: &str| html.rsplit("<dt>log</dt>").next().unwrap().split("</dd>").next().unwrap().matches("chip").count();
+    assert_eq!([before, now].map(entries), [2, 3]);
+    assert!(!picture("raft", "append.40", false).contains(">Now<"));
+    for name in ["route.1", "moves.1"] {
+        assert!(picture("consistent-hashing", name, false).contains("<svg class=\"ring\""), "{name}");
     }
 }
 
@@ -122,7 +165,7 @@ fn every_question_is_drawn_and_reveals_nothing_until_it_is_answered() {
 fn no_node_of_any_lesson_sees_a_fault_that_has_not_reached_it() {
     use crate::session::{Params, Playable};
     use crate::sim::{Input, NodeFault};
-    let mut leaks = std::collections::BTreeSet::new();
+    let mut leaks = BTreeSet::new();
     for lesson in crate::lessons::all() {
         let stories = (lesson.tracks)().iter().map(|it| it.params).chain([&[][..]]);
         for params in stories.map(|it| Params::defaults(lesson.params).with_each(lesson.params, it).unwrap()) {

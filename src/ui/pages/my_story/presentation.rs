@@ -104,7 +104,7 @@ impl Component for Presentation {
                 <div class="hall__slides" aria-live="polite">{ self.slide(view, props) }</div>
                 { self.buttons(view, props) }{ layout::overlays(view) }
                 <Sheet css={STYLE} />
-                <Remote on={&view.on.command} />
+                <Remote on={view.on.command.clone()} />
                 <Awake full_screen={props.is_own} />
             </>
         }
