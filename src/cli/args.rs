@@ -98,9 +98,9 @@ pub(super) enum Command {
 
 #[derive(clap::Args, Debug)]
 pub(super) struct QuestionsArgs {
-    /// A lesson that has the tab Practice. With --export, it may be an exam's link instead.
+    /// A lesson that has the tab Practice. With --export, it may be any lesson, `all`, or an exam's link.
     pub lesson: String,
-    /// Only this kind of question, such as `vote`.
+    /// Only this kind of question, such as `vote`. With --export, `guide` takes the fixed questions.
     #[arg(long)]
     pub kind: Option<String>,
     /// Draw so many different questions, with kinds and cases in turn. By default, all are printed.

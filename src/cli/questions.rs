@@ -5,6 +5,7 @@ use super::output::{Colour, Output};
 use super::run::page_link;
 use super::words::{lang, say};
 use super::{Failure, Outcome, exam, select};
+use crate::exams::GUIDE;
 use crate::lessons::practice::{IDS, find};
 use crate::questions::{Preference, Question, address_name, draw};
 use kit::joined;
@@ -16,12 +17,24 @@ pub(super) fn questions(args: &QuestionsArgs, output: &mut Output) -> Result<Out
         output.text(&exam::of_link(args)?)?;
         return Ok(Outcome::Held);
     }
+    if args.lesson == "all" {
+        if args.exam.export.is_none() {
+            return Err(Failure::Input(say!("`all` needs --export", "`all` 需要与 --export 一起使用")));
+        }
+        output.text(&exam::of_pools(None, args)?)?;
+        return Ok(Outcome::Held);
+    }
     let lesson = select::lesson(&args.lesson)?.about.id;
+    let asks_for_fixed = args.kind.as_ref().is_some_and(|kind| *kind == GUIDE || *kind == format!("{lesson}/{GUIDE}"));
+    if args.exam.export.is_some() && (asks_for_fixed || find(lesson).is_none()) {
+        output.text(&exam::of_pools(Some(lesson), args)?)?;
+        return Ok(Outcome::Held);
+    }
     let practice = find(lesson).ok_or_else(|| {
         let others = IDS.join(", ");
         Failure::Input(say!(
-            "`{lesson}` has no questions; these lessons do: {others}",
-            "`{lesson}` 没有练习题；有练习题的课：{others}"
+            "`{lesson}` has only fixed questions, which need --export; these lessons have practice questions: {others}",
+            "`{lesson}` 只有固定题目，需要用 --export 输出；有练习题的课：{others}"
         ))
     })?;
     let seed = args.seed.unwrap_or(1);
@@ -53,14 +66,20 @@ fn select_questions(practice: &Practice, args: &QuestionsArgs, seed: u64) -> Res
             )));
         }
     }
-    let size = pool.len();
+    Ok(match count(args, pool.len())? {
+        None => pool,
+        Some(count) => draw(pool, count, Preference::default(), seed),
+    })
+}
+
+/// The value of `--count`, which must not exceed the `size` of the pool.
+pub(super) fn count(args: &QuestionsArgs, size: usize) -> Result<Option<usize>, Failure> {
     match args.count.map(usize::from) {
-        None => Ok(pool),
-        Some(count) if count <= size => Ok(draw(pool, count, Preference::default(), seed)),
-        Some(count) => Err(Failure::Input(say!(
+        Some(count) if count > size => Err(Failure::Input(say!(
             "there are only {size} such questions, not {count}; lower --count, or leave it out to get all",
             "这样的题目只有 {size} 道，不足 {count} 道；请减小 --count，或不写它以输出全部"
         ))),
+        count => Ok(count),
     }
 }
 

@@ -122,7 +122,7 @@ impl Catalog {
     pub fn check(&self, exam: &Exam, lang: Lang) -> Result<(), String> {
         for (index, row) in exam.rows.iter().enumerate() {
             for (version, name) in row.names.iter().enumerate() {
-                let id = format!("{}/{}/{name}", row.lesson, row.kind);
+                let id = row.id(version);
                 let Some(pool) = self.find(&row.lesson, &row.kind).filter(|pool| pool.find(name).is_some()) else {
                     return Err(say!(
                         lang,

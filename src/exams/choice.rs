@@ -44,8 +44,9 @@ impl Exam {
 /// What only the page's editor does.
 #[cfg(any(test, target_arch = "wasm32"))]
 impl Exam {
-    /// A change of the questions changes every version, so spare ones have nothing left to keep.
-    fn drop_spare_versions(&mut self) {
+    /// A change of the questions changes every version, so neither spare versions nor an old order have to be kept.
+    fn begin_change(&mut self) {
+        self.is_shuffled = true;
         self.rows.iter_mut().for_each(|row| row.names.truncate(self.versions));
     }
 
@@ -64,6 +65,13 @@ impl Exam {
         }
     }
 
+    pub fn remove_lesson(&mut self, lesson: &str) {
+        if self.lessons().contains(&lesson) {
+            self.begin_change();
+            self.rows.retain(|row| row.lesson != lesson);
+        }
+    }
+
     pub fn count(&self, pool: &Pool) -> usize {
         self.rows_of(pool).count()
     }
@@ -75,7 +83,7 @@ impl Exam {
 
     /// Removes a pool's last questions, or adds some of its least used cases, up to [`Self::count_max`].
     pub fn set_count(&mut self, pool: &Pool, count: usize, random: &mut Random) {
-        self.drop_spare_versions();
+        self.begin_change();
         let mut pool_rows = 0;
         self.rows.retain(|row| {
             pool_rows += usize::from(pool.has(row));
@@ -97,7 +105,7 @@ impl Exam {
         // Prefer another case, then the one with the fewest rows, then the next after the old one.
         let next = self.open_cases(pool).min_by_key(|&(case, rows)| (case == old_case, rows, case < old_case));
         let Some((case, _)) = next else { return };
-        self.drop_spare_versions();
+        self.begin_change();
         // The old row stays meanwhile, so that no version gets the same question again.
         self.rows.push(Row { names: Vec::new(), ..self.rows[index].clone() });
         self.fill(self.rows.len() - 1, pool, case, random);

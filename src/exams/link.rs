@@ -1,6 +1,8 @@
 //! An exam as the query of its link, which is also how *My courses* stores it. docs/reference/exams.md has the format.
 
-use super::{Exam, QUESTIONS_MAX, Row, TITLE_CHARS_MAX, VERSIONS_MAX};
+use super::{
+    DATE_CHARS_MAX, Exam, INSTRUCTIONS_CHARS_MAX, POINTS_MAX, QUESTIONS_MAX, Row, TITLE_CHARS_MAX, VERSIONS_MAX,
+};
 use crate::homework::query::{decoded, unstuck, value};
 use crate::i18n::{Lang, say};
 
@@ -22,9 +24,20 @@ impl Exam {
             };
             format!("{lesson}.{kind}.{}", written.join("."))
         }));
-        let title = crate::homework::query::encoded(&self.title);
-        let format = if has_spare_versions { FORMAT } else { 1 };
-        format!("title={title}&in={}&versions={}&q={}&v={format}", self.lang.tag(), self.versions, rows.join(","))
+        let encoded = crate::homework::query::encoded;
+        let additions = [
+            (!self.date.is_empty()).then(|| format!("&date={}", encoded(&self.date))),
+            (self.points > 0).then(|| format!("&points={}", self.points)),
+            (!self.instructions.is_empty()).then(|| format!("&instructions={}", encoded(&self.instructions))),
+        ];
+        let additions = String::from_iter(additions.into_iter().flatten());
+        let end = match self.is_shuffled {
+            true => format!("{additions}&v={FORMAT}"),
+            false if additions.is_empty() && !has_spare_versions => "&v=1".to_owned(),
+            false => format!("{additions}&shuffle=no&v={FORMAT}"),
+        };
+        let (title, lang) = (encoded(&self.title), self.lang.tag());
+        format!("title={title}&in={lang}&versions={}&q={}{end}", self.versions, rows.join(","))
     }
 
     /// The error is a sentence in `lang`. Whether the questions exist is for [`super::Catalog::check`] to say.
@@ -50,7 +63,17 @@ impl Exam {
     fn parse(query: &str, format: u32) -> Result<Self, &'static str> {
         let text = |key| decoded(value(query, key).unwrap_or_default()).ok_or(key);
         let mut exam = Self::new(Lang::from_tag(&text("in")?).ok_or("in")?);
-        exam.set_title(&Some(text("title")?).filter(|it| it.chars().count() <= TITLE_CHARS_MAX).ok_or("title")?);
+        let limited = |key, chars_max| Some(text(key)?).filter(|it| it.chars().count() <= chars_max).ok_or(key);
+        exam.set_title(&limited("title", TITLE_CHARS_MAX)?);
+        exam.set_date(&limited("date", DATE_CHARS_MAX)?);
+        exam.set_instructions(&limited("instructions", INSTRUCTIONS_CHARS_MAX)?);
+        exam.points =
+            value(query, "points").unwrap_or("0").parse().ok().filter(|it| *it <= POINTS_MAX).ok_or("points")?;
+        exam.is_shuffled = match value(query, "shuffle") {
+            None => format > 1,
+            Some("no") => false,
+            Some(_) => return Err("shuffle"),
+        };
         exam.versions =
             text("versions")?.parse().ok().filter(|it| (1..=VERSIONS_MAX).contains(it)).ok_or("versions")?;
         let list = text("q")?;

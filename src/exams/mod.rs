@@ -6,6 +6,7 @@
 //! A question is either a *moment*, which is a step of a recorded run, or a *fixed question* from a lesson's guide.
 //! Moments of one *case* test the same reasoning, so an exam's versions (A, B, …) use different moments of one case.
 
+mod arrangement;
 pub mod catalog;
 mod choice;
 pub mod item;
@@ -16,17 +17,27 @@ mod tables;
 #[cfg(test)]
 mod tests;
 
-use crate::i18n::Lang;
+use crate::i18n::{Lang, Text};
+use arrangement::Arrangement;
 pub use catalog::Catalog;
 pub use link::ADDRESS;
 use xxhash_rust::xxh64::xxh64;
 
 /// Versions are named A to Z.
 pub const VERSIONS_MAX: usize = 26;
-/// How many questions a link takes. With all versions, it then stays below 8,000 characters.
+/// How many questions a link takes. With all versions and the longest texts, it then stays below 16,000 characters.
 pub const QUESTIONS_MAX: usize = 50;
 pub const TITLE_CHARS_MAX: usize = 80;
+pub const DATE_CHARS_MAX: usize = 60;
+pub const INSTRUCTIONS_CHARS_MAX: usize = 600;
+/// The most that one question is worth.
+pub const POINTS_MAX: usize = 20;
 const CODE_CHARS: usize = 4;
+/// The instructions of a new exam, which the teacher may rewrite.
+static INSTRUCTIONS: Text = Text::new(
+    "There is no partial credit: a question counts only if you circle all of its right letters and no others.",
+    "没有部分得分：圈出全部正确选项，且没有圈出其他选项，该题才得分。",
+);
 /// The kind of the fixed questions in a lesson's guide.
 pub const GUIDE: &str = "guide";
 
@@ -35,8 +46,15 @@ pub const GUIDE: &str = "guide";
 pub struct Exam {
     /// It may be empty.
     pub title: String,
+    /// The date, time or duration, as the teacher typed it. It may be empty.
+    pub date: String,
+    pub instructions: String,
+    /// What each question is worth. With 0, the paper names no points.
+    pub points: usize,
     pub lang: Lang,
     pub versions: usize,
+    /// False for an exam that was begun in format 1 of the link. See [`Arrangement`].
+    pub is_shuffled: bool,
     pub rows: Vec<Row>,
 }
 
@@ -50,15 +68,37 @@ pub struct Row {
     pub names: Vec<String>,
 }
 
+/// Keeps up to `chars_max` characters, and turns into spaces those that XML forbids.
+fn cleaned(typed: &str, chars_max: usize) -> String {
+    let is_forbidden = |it: char| it.is_control() && it != '\n' || matches!(it, '\u{fffe}' | '\u{ffff}');
+    typed.chars().map(|it| if is_forbidden(it) { ' ' } else { it }).take(chars_max).collect()
+}
+
 impl Exam {
     pub fn new(lang: Lang) -> Self {
-        Self { title: String::new(), lang, versions: 1, rows: Vec::new() }
+        let (title, date, instructions) = (String::new(), String::new(), INSTRUCTIONS.get(lang).to_owned());
+        Self { title, date, instructions, points: 1, lang, versions: 1, is_shuffled: true, rows: Vec::new() }
     }
 
-    /// Keeps one line of characters that XML allows.
     pub fn set_title(&mut self, typed: &str) {
-        let allowed = |it: char| if it.is_control() || matches!(it, '\u{fffe}' | '\u{ffff}') { ' ' } else { it };
-        self.title = typed.chars().map(allowed).take(TITLE_CHARS_MAX).collect();
+        self.title = cleaned(&typed.replace('\n', " "), TITLE_CHARS_MAX);
+    }
+
+    pub fn set_date(&mut self, typed: &str) {
+        self.date = cleaned(&typed.replace('\n', " "), DATE_CHARS_MAX);
+    }
+
+    pub fn set_instructions(&mut self, typed: &str) {
+        self.instructions = cleaned(&typed.replace("\r\n", "\n"), INSTRUCTIONS_CHARS_MAX);
+    }
+
+    /// Instructions that the teacher has not changed follow the language.
+    #[cfg(any(test, target_arch = "wasm32"))]
+    pub fn set_lang(&mut self, lang: Lang) {
+        if self.instructions == INSTRUCTIONS.get(self.lang) {
+            self.set_instructions(INSTRUCTIONS.get(lang));
+        }
+        self.lang = lang;
     }
 
     /// The ids of its lessons, in the order of their questions.
@@ -72,26 +112,21 @@ impl Exam {
     pub fn code(&self, version: usize) -> String {
         // No two of these look alike.
         const SIGNS: &[u8] = b"2346789ACDEFGHJKMNPRTUVWXY";
-        let id = |row: &Row| format!("{}/{}/{} ", row.lesson, row.kind, row.names[version]);
-        let hash = xxh64(
-            String::from_iter(self.order(version).into_iter().map(|index| id(&self.rows[index]))).as_bytes(),
-            version as u64,
-        );
+        let ids = if self.is_shuffled {
+            // A shuffled version's order and letters follow from its questions and those of earlier versions.
+            let ids = (0..=version).flat_map(|it| self.rows.iter().map(move |row| row.id(it)));
+            format!("shuffled {}", kit::joined(ids, " "))
+        } else {
+            kit::joined(self.rotated(version).into_iter().map(|index| self.rows[index].id(version)), " ")
+        };
+        let hash = xxh64(ids.as_bytes(), version as u64);
         (0..CODE_CHARS).map(|place| char::from(SIGNS[(hash >> (12 * place) & 0xfff) as usize % SIGNS.len()])).collect()
     }
+}
 
-    /// The order in which a version prints the rows. Each lesson's rows are rotated by the version, because questions
-    /// of one case often share their answer, and neighbours could copy it. Printed exams depend on this order, so it
-    /// must never change.
-    pub fn order(&self, version: usize) -> Vec<usize> {
-        let mut order = Vec::new();
-        for lesson in self.lessons() {
-            let mut lesson_rows =
-                Vec::from_iter((0..self.rows.len()).filter(|index| self.rows[*index].lesson == lesson));
-            let shift = version % lesson_rows.len();
-            lesson_rows.rotate_left(shift);
-            order.extend(lesson_rows);
-        }
-        order
+impl Row {
+    /// Such as `raft/vote/17`.
+    fn id(&self, version: usize) -> String {
+        format!("{}/{}/{}", self.lesson, self.kind, self.names[version])
     }
 }

@@ -2,20 +2,21 @@
 
 use super::catalog::{Entry, Pool};
 use super::item::Item;
-use super::{Catalog, Exam};
+use super::{Catalog, Exam, GUIDE};
 use html_escape::encode_text;
 
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Scope {
     /// The questions of all versions, each once.
     Chosen,
-    /// Every question of the kinds that the exam has.
+    /// Every question of the kinds that the exam has, and the fixed questions of its lessons.
     WholePools,
 }
 
 /// A question cannot bring a style sheet, and Moodle's own draws no lines in a table.
 const CELL_STYLE: &str = "border: 1px solid #888; padding: 0.2em 0.6em";
-const STYLES: [(&str, &str); 4] = [
+const STYLES: [(&str, &str); 5] = [
+    ("<div class=\"paper__given\"", "overflow-x: auto"),
     ("<table", "border-collapse: collapse; margin: 0.5em 0"),
     ("<caption", "caption-side: top; color: inherit; white-space: nowrap"),
     ("<th", CELL_STYLE),
@@ -28,9 +29,11 @@ pub fn questions<'a>(exam: &Exam, catalog: &'a Catalog, scope: Scope) -> Vec<(&'
     for lesson in exam.lessons() {
         for pool in catalog.pools.iter().filter(|pool| pool.about.id == lesson) {
             let is_taken = |entry: &&Entry| {
-                exam.rows.iter().any(|row| {
-                    pool.has(row) && (scope == Scope::WholePools || row.names[..exam.versions].contains(&entry.name))
-                })
+                let mut rows = exam.rows.iter().filter(|row| pool.has(row));
+                match scope {
+                    Scope::Chosen => rows.any(|row| row.names[..exam.versions].contains(&entry.name)),
+                    Scope::WholePools => pool.kind == GUIDE || rows.next().is_some(),
+                }
             };
             let mut entries = Vec::from_iter(pool.entries.iter().filter(is_taken));
             entries.sort_by_key(|entry| entry.case);
@@ -76,6 +79,11 @@ fn text(content: &str) -> String {
     format!("<text>{}</text>", encode_text(content))
 }
 
+/// Outside CDATA, Moodle's reader drops a space that stands between an escaped tag and a Chinese character.
+fn html_text(html: &str) -> String {
+    format!("<text><![CDATA[{}]]></text>", html.replace("]]>", "]]&gt;"))
+}
+
 /// Students see no categories, and may get any question first. So each names its lesson, and has its own legend.
 fn question(id: &str, lesson: &str, item: &Item) -> String {
     let context = [Some(lesson), item.legend].into_iter().flatten();
@@ -85,8 +93,8 @@ fn question(id: &str, lesson: &str, item: &Item) -> String {
         .fold(context + &item.stem, |html, (tag, style)| html.replace(tag, &format!("{tag} style=\"{style}\"")));
     let mut lines = vec![
         format!("<name>{}</name>", text(id)),
-        format!("<questiontext format=\"html\">{}</questiontext>", text(&stem)),
-        format!("<generalfeedback format=\"html\">{}</generalfeedback>", text(&item.reason)),
+        format!("<questiontext format=\"html\">{}</questiontext>", html_text(&stem)),
+        format!("<generalfeedback format=\"html\">{}</generalfeedback>", html_text(&item.reason)),
         "<defaultgrade>1</defaultgrade>".to_owned(),
         format!("<idnumber>{id}</idnumber>"),
         format!("<single>{}</single>", !item.is_choose_all),
@@ -97,7 +105,7 @@ fn question(id: &str, lesson: &str, item: &Item) -> String {
         lines.push(format!(
             "<answer fraction=\"{}\" format=\"html\">{}</answer>",
             percent(item, *is_right),
-            text(html)
+            html_text(html)
         ));
     }
     format!("  <question type=\"multichoice\">\n    {}\n  </question>\n", lines.join("\n    "))

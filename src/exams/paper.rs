@@ -1,8 +1,8 @@
 //! An exam and its key as HTML to print. The page's preview is made of the same pieces as the files.
 
 use super::item::{Item, Origin};
-use super::{Catalog, Exam, Row};
-use crate::i18n::say;
+use super::{Arrangement, Catalog, Exam};
+use crate::i18n::{Lang, say};
 use html_escape::{encode_double_quoted_attribute, encode_text};
 
 pub static STYLE: &str = include_str!("../../static/paper.css");
@@ -16,45 +16,72 @@ pub enum Part {
     Key,
 }
 
-#[derive(Copy, Clone)]
 pub struct Paper<'a> {
-    pub exam: &'a Exam,
-    pub catalog: &'a Catalog,
-    pub part: Part,
+    exam: &'a Exam,
+    catalog: &'a Catalog,
+    pub arrangement: Arrangement<'a>,
+    part: Part,
     /// The address of the site that the key links to, up to the `#`.
-    pub site: &'a str,
+    site: &'a str,
 }
 
 pub fn version_letter(version: usize) -> char {
     char::from(b'A' + version as u8)
 }
 
-fn option_letter(option: usize) -> char {
-    char::from(b'a' + option as u8)
-}
+impl<'a> Paper<'a> {
+    pub fn new(exam: &'a Exam, catalog: &'a Catalog, part: Part, site: &'a str) -> Self {
+        Self { exam, catalog, arrangement: Arrangement::of(exam, catalog), part, site }
+    }
 
-pub(super) fn right_letters(item: &Item) -> String {
-    let right = item.options.iter().enumerate().filter(|(_, (_, is_right))| *is_right);
-    kit::joined(right.map(|(index, _)| option_letter(index).to_string()), ", ")
-}
-
-impl Paper<'_> {
-    /// All versions, as a page that needs no other file.
-    pub fn file(&self) -> String {
+    /// All versions, or `only` one, as a page that needs no other file.
+    pub fn file(&self, only: Option<usize>) -> String {
         let mut html = format!(
             "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
-             <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n<style>\n{STYLE}</style>\n</head>\n<body>\n",
+             <meta name=\"viewport\" content=\"width=device-width\">\n<title>{}</title>\n<style>\n{STYLE}{}</style>\n</head>\n<body>\n",
             self.exam.lang.tag(),
-            self.title()
+            self.title(),
+            self.footers(only)
         );
-        for version in 0..self.exam.versions {
-            html += &format!("<div class=\"paper\">\n{}\n", self.head(version));
-            for (position, index) in self.exam.order(version).into_iter().enumerate() {
-                html += &(self.question(version, position, &self.exam.rows[index]) + "\n");
+        for version in self.printed(only) {
+            html += &format!("<div class=\"paper\" data-version=\"{version}\">\n{}\n", self.head(version));
+            for position in 0..self.exam.rows.len() {
+                html += &(self.question(version, position) + "\n");
             }
             html += "</div>\n";
         }
         html + "</body>\n</html>\n"
+    }
+
+    pub fn printed(&self, only: Option<usize>) -> core::ops::Range<usize> {
+        only.map_or(0..self.exam.versions, |version| version..version + 1)
+    }
+
+    /// Style rules that number each version's pages from 1, and put its name on the front of each sheet. They count
+    /// sheets, so that the blank back of the previous version's last sheet gets the number 0, which is not shown.
+    pub fn footers(&self, only: Option<usize>) -> String {
+        let rules = |version: usize| {
+            let (page, name) = (format!("version-{version}"), self.name(version));
+            let number = format!("counter({page}, page-number)");
+            format!(
+                ".paper[data-version=\"{version}\"] {{ page: {page}; }}\n\
+                 @page {page}:right {{ counter-increment: {page} 2; @bottom-left {{ content: \"{name}\"; }} \
+                 @bottom-center {{ counter-increment: {page} -1; content: {number}; }} }}\n\
+                 @page {page}:left {{ @bottom-center {{ content: {number}; }} }}\n"
+            )
+        };
+        self.printed(only).map(rules).collect()
+    }
+
+    /// A sentence in `lang`, if neighbours could usefully copy each other's letters.
+    pub fn copying_warning(&self, lang: Lang) -> Option<String> {
+        let (pair, shared) = self.arrangement.too_alike()?;
+        let ([one, other], all) = (pair.map(version_letter), self.exam.rows.len());
+        Some(say!(
+            lang,
+            "Versions {one} and {other} have the same right letters at {shared} of {all} numbers. Add or replace questions to make copying harder.",
+            "{one} 卷和 {other} 卷在 {all} 个题号中有 {shared} 个的正确选项字母相同。增加或更换题目可以让抄袭更难。"
+        ))
     }
 
     fn title(&self) -> String {
@@ -72,53 +99,70 @@ impl Paper<'_> {
             + &(position + 1).to_string()
     }
 
-    fn item(&self, version: usize, row: &Row) -> &Item {
-        self.catalog.pool(row).entry(&row.names[version]).item(self.exam.lang)
+    /// A version's letter and code.
+    fn name(&self, version: usize) -> String {
+        match self.exam.versions {
+            1 => self.exam.code(version),
+            _ => {
+                say!(self.exam.lang, "Version {} · {}", "{} 卷 · {}", version_letter(version), self.exam.code(version))
+            }
+        }
+    }
+
+    /// The date and the points, as a paragraph, if the exam has either.
+    fn facts(&self) -> String {
+        let Exam { date, points, rows, lang, .. } = self.exam;
+        let total = points * rows.len();
+        let points = (*points > 0).then(|| {
+            say!(*lang, "Points: {points} for each question, {total} in all", "每题 {points} 分，共 {total} 分")
+        });
+        let date = Some(date.trim()).filter(|it| !it.is_empty()).map(|it| format!("<bdi>{}</bdi>", encode_text(it)));
+        let facts = kit::joined(date.into_iter().chain(points), " · ");
+        if facts.is_empty() { facts } else { format!("<p>{facts}</p>") }
     }
 
     /// What stands above a version's questions.
     pub fn head(&self, version: usize) -> String {
         let lang = self.exam.lang;
-        let name = match self.exam.versions {
-            1 => self.exam.code(version),
-            _ => say!(lang, "Version {} · {}", "{} 卷 · {}", version_letter(version), self.exam.code(version)),
-        };
         let below = match self.part {
             Part::Questions => format!(
-                "<p class=\"paper__student\"><span>{}</span><span>{}</span></p><p>{}</p>",
+                "<p class=\"paper__student\"><span>{}</span><span>{}</span></p><p>{}</p><p class=\"paper__instructions\">{}</p>",
                 lang.pick("Name", "姓名"),
                 lang.pick("Student ID", "学号"),
                 lang.pick(
                     "Circle the letter of the right answer. Where a question says “Choose all that apply”, one or more are right.",
                     "请圈出正确选项的字母。标有“多选”的题目有一个或多个正确选项。"
-                )
+                ),
+                encode_text(self.exam.instructions.trim())
             ),
             Part::Key => {
-                let answers = self.exam.order(version).into_iter().enumerate().map(|(position, index)| {
-                    let letters = right_letters(self.item(version, &self.exam.rows[index]));
-                    format!("<li>{} <b>{letters}</b></li>", self.number(version, position))
+                let answers = self.arrangement.versions[version].iter().enumerate().map(|(position, place)| {
+                    format!("<li>{} <b>{}</b></li>", self.number(version, position), place.right_letters())
                 });
                 format!("<ul class=\"paper__answers\">{}</ul>", String::from_iter(answers))
             }
         };
-        format!("<div class=\"paper__head\"><h2><bdi>{}</bdi> <span>{name}</span></h2>{below}</div>", self.title())
+        let (title, name, facts) = (self.title(), self.name(version), self.facts());
+        format!("<div class=\"paper__head\"><h2><bdi>{title}</bdi> <span>{name}</span></h2>{facts}{below}</div>")
     }
 
     /// A question, or in the key its answer. `position` counts from zero.
-    pub fn question(&self, version: usize, position: usize, row: &Row) -> String {
-        let item = self.item(version, row);
-        let shown =
-            item.options.iter().enumerate().filter(|(_, (_, is_right))| *is_right || self.part == Part::Questions);
-        let options =
-            shown.map(|(index, (text, _))| format!("<li><b>({})</b> <span>{text}</span></li>", option_letter(index)));
+    pub fn question(&self, version: usize, position: usize) -> String {
+        let places = &self.arrangement.versions[version];
+        let (place, lang) = (&places[position], self.exam.lang);
+        let (item, row) = (place.item, &self.exam.rows[place.row]);
+        let shown = place.options().filter(|(.., is_right)| *is_right || self.part == Part::Questions);
+        let options = shown.map(|(letter, html, _)| format!("<li><b>({letter})</b> <span>{html}</span></li>"));
         let are_short = item.options.iter().all(|(text, _)| text.len() <= SHORT_OPTION_BYTES_MAX);
         let class = if are_short { "paper__options paper__options--short" } else { "paper__options" };
         let options = format!("<ul class=\"{class}\">{}</ul>", String::from_iter(options));
+        let new_legend = item.legend.filter(|_| places[..position].iter().all(|it| it.item.legend != item.legend));
+        let legend = new_legend.map(|it| format!("<p class=\"paper__legend\">{}</p>", encode_text(it)));
         let body = match self.part {
-            Part::Questions => item.stem.clone() + &options,
+            Part::Questions => legend.unwrap_or_default() + &item.stem + &options,
             Part::Key => options + &item.reason + &self.source(&row.lesson, item),
         };
-        let lesson = encode_text(self.catalog.pool(row).about.title.get(self.exam.lang));
+        let lesson = encode_text(self.catalog.pool(row).about.title.get(lang));
         format!(
             "<div class=\"paper__question\"><h3>{}. <small>{lesson}</small></h3>{body}</div>",
             self.number(version, position)

@@ -150,21 +150,53 @@ fn a_seed_decides_which_different_questions_are_drawn() {
 fn flags_export_the_same_files_as_the_link_of_their_questions() {
     let (choice, site) = ("paxos --count 4 --seed 3", "https://example.org/a/");
     let ids = Vec::from_iter(questions(choice).iter().map(|it| it["id"].as_str().unwrap().replace('/', ".")));
-    let link = format!("{site}#/teach/exam?title=T&in=zh-CN&versions=1&q={}&v=1", ids.join(","));
+    let link = format!(
+        "{site}#/teach/exam?title=T&in=zh-CN&versions=1&q={}&date=D&points=3&instructions=I&v=2",
+        ids.join(",")
+    );
     for (format, each) in [("html", "<h3>"), ("key", "?practice="), ("moodle", "multichoice")] {
-        let file = netsplit(&format!("{choice} --title T --lang zh-CN --site-url {site} --export {format}")).stdout;
+        let file = netsplit(&format!(
+            "{choice} --title T --date D --points 3 --instructions I --lang zh-CN --site-url {site} --export {format}"
+        ))
+        .stdout;
         assert_eq!(text(&file).lines().filter(|line| line.contains(each)).count(), 4, "{format}");
         assert_eq!(netsplit(&format!("{link} --export {format}")).stdout, file, "{format}");
     }
     let many = netsplit(&format!("{choice} --versions 26 --export html"));
     assert!(text(&many.stdout).contains("<h3>Z-4.") && text(&many.stderr).contains("too few moments"));
+    let one = netsplit(&format!("{choice} --versions 26 --only c --export html")).stdout;
+    let questions = Vec::from_iter(text(&one).lines().filter(|line| line.contains("<h3>")).map(str::to_owned));
+    assert!(
+        questions.len() == 4 && questions.iter().all(|it| it.contains("<h3>C-") && text(&many.stdout).contains(it))
+    );
+}
+
+#[test]
+fn fixed_questions_and_all_lessons_are_exported_without_a_link() {
+    let names = |words: &str| {
+        let bank = netsplit(&format!("{words} --export moodle")).stdout;
+        Vec::from_iter(text(&bank).split("<idnumber>").skip(1).map(|it| it.split('<').next().unwrap().to_owned()))
+    };
+    let [cache, fixed, drawn] = ["cache", "raft --kind guide", "all --count 12"].map(names);
+    assert!(cache.len() >= 3 && cache.iter().all(|it| it.starts_with("cache/guide/")), "{cache:?}");
+    assert!(fixed.len() >= 3 && fixed.iter().all(|it| it.starts_with("raft/guide/")), "{fixed:?}");
+    assert!(
+        drawn.len() == 12 && BTreeSet::from_iter(drawn.iter().map(|it| it.split('/').next())).len() > 2,
+        "{drawn:?}"
+    );
 }
 
 #[test]
 fn what_cannot_be_asked_is_refused_by_name() {
     for (words, expect) in [
         ("raft --kind zebra", "no kind `zebra`"),
-        ("design", "`design` has no questions"),
+        ("cache", "only fixed questions, which need --export"),
+        ("cache --kind vote --export html", "can only be `guide`"),
+        ("cache --count 99 --export html", "not 99"),
+        ("all", "needs --export"),
+        ("raft --count 2 --export html --only B", "no version B"),
+        ("raft --export html --only AB", "one letter"),
+        ("raft --count 2 --export moodle --only A", "html or key"),
         ("raft --kind vote --count 81", "not 81"),
         ("raft --export pdf", "html, key or moodle"),
         ("raft --export html --json", "--json"),

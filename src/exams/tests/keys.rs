@@ -5,8 +5,8 @@
 //! ids. A fixed question has a row for each language, and its options have no ids, so they are hashes of their texts. It
 //! gets a further row when one is reworded.
 
+use crate::exams::arrangement::Place;
 use crate::exams::item::Item;
-use crate::exams::paper::right_letters;
 use crate::exams::{Catalog, GUIDE};
 use crate::i18n::Lang;
 use crate::lessons::practice;
@@ -74,7 +74,7 @@ fn row_of(lesson: &str, id: String, item: &Item, lang: Lang) -> Row {
             (lang.tag(), item.options.iter().map(hash).collect())
         }
     };
-    Row { id, letters: right_letters(item), group: group.to_owned(), options }
+    Row { id, letters: Place::new(0, item).right_letters(), group: group.to_owned(), options }
 }
 
 fn present_rows() -> Vec<Row> {
@@ -118,7 +118,7 @@ fn every_question_keeps_its_options_in_their_order_and_its_right_letters() {
     // A lesson without any row is still being written. Its release records it.
     let lessons = BTreeSet::from_iter(recorded.iter().map(Row::lesson));
     let missing = Vec::from_iter(new.iter().filter(|row| lessons.contains(row.lesson())).map(|row| &row.id));
-    assert!(missing.is_empty(), "`NETSPLIT_WRITE=1 cargo test -p netsplit --lib keys::` appends {missing:?}");
+    assert!(missing.is_empty(), "`NETSPLIT_WRITE=1 cargo test -p netsplit --lib exams::` appends {missing:?}");
 }
 
 #[test]

@@ -1,3 +1,4 @@
+mod arrangement;
 mod keys;
 mod moodle;
 
@@ -15,7 +16,7 @@ fn stored() -> Exam {
 }
 
 fn print(exam: &Exam, catalog: &Catalog, part: Part) -> String {
-    Paper { exam, catalog, part, site: "https://example.org/" }.file()
+    Paper::new(exam, catalog, part, "https://example.org/").file(None)
 }
 
 /// Each answer of the key, which lists it as `<li>A-1 <b>c</b>`.
@@ -30,7 +31,7 @@ fn a_stored_link_gives_the_same_exam_after_pools_have_grown() {
     let (exam, grown, mut small) = (stored(), Catalog::whole(), Catalog::whole());
     small.pools.iter_mut().for_each(|pool| pool.entries.truncate(12));
     assert_eq!(exam.query(), STORED);
-    assert_eq!([exam.order(0), exam.order(1)], [[0, 1, 2], [1, 0, 2]]);
+    assert_eq!([exam.rotated(0), exam.rotated(1)], [[0, 1, 2], [1, 0, 2]]);
     for part in [Part::Questions, Part::Key] {
         assert_eq!(print(&exam, &small, part), print(&exam, &grown, part));
     }
@@ -57,6 +58,9 @@ fn a_damaged_link_is_refused_with_its_cause() {
     check("versions=2", "versions=3", "q=");
     check("in=en", "in=fr", "in=");
     check("%203", "%2", "title=");
+    check("&v=1", "&points=21&v=2", "points=");
+    check("&v=1", "&shuffle=on&v=2", "shuffle=");
+    check("&v=1", &format!("&date={}&v=2", "x".repeat(DATE_CHARS_MAX + 1)), "date=");
     check("paxos", "<b>", "q=");
     check("q=", &format!("q={}", "raft.vote.1,".repeat(QUESTIONS_MAX)), "q=");
     check("5.9", "5.999", "no question raft/vote/999");
@@ -145,12 +149,15 @@ fn replacing_again_and_again_offers_every_case() {
 fn the_largest_exam_fits_a_link() {
     let (catalog, random) = (Catalog::whole(), &mut Random::stream(1, 0));
     let mut exam = Exam { versions: VERSIONS_MAX, ..Exam::new(Lang::Zh) };
-    exam.set_title(&"🙂".repeat(500));
+    let long = "🙂".repeat(1_000);
+    exam.set_title(&long);
+    exam.set_date(&long);
+    exam.set_instructions(&long);
     for kind in ["route", "moves"] {
         exam.set_count(catalog.find("consistent-hashing", kind).unwrap(), 99, random);
     }
     assert_eq!(exam.rows.len(), QUESTIONS_MAX);
-    assert!(exam.query().len() < 7_500);
+    assert!(exam.query().len() < 15_500);
     assert_eq!(Exam::read(&exam.query(), Lang::En), Ok(exam));
 }
 
@@ -166,6 +173,40 @@ fn only_the_key_has_reasons_and_links_and_a_title_stays_text() {
     }
     assert!(questions.contains(&item.stem) && item.stem.contains("<caption>Message from S"));
     assert!([questions, key].iter().all(|it| it.contains("&lt;/title&gt;&lt;i&gt;&amp;amp;") && !it.contains("<i>")));
+}
+
+#[test]
+fn the_head_has_the_teachers_texts_as_text_and_they_change_no_answer_or_code() {
+    let (catalog, mut exam) = (Catalog::whole(), stored());
+    exam.set_date("<u>12 March");
+    exam.set_instructions("90 minutes.\r\n<u>No books & no phones.");
+    exam.points = 2;
+    let reopened = Exam::read(&exam.query(), Lang::En).unwrap();
+    assert_eq!(reopened, exam);
+    assert_eq!((answers(&exam, &catalog), exam.code(1)), (answers(&stored(), &catalog), stored().code(1)));
+    let paper = print(&exam, &catalog, Part::Questions);
+    for text in
+        ["&lt;u&gt;12 March", "2 for each question, 6 in all", "90 minutes.\n&lt;u&gt;No books &amp; no phones."]
+    {
+        assert_eq!(paper.matches(text).count(), 2, "{text}");
+    }
+    let mut new = Exam::new(Lang::En);
+    [&mut new, &mut exam].into_iter().for_each(|it| it.set_lang(Lang::Zh));
+    assert_eq!((new, exam.instructions), (Exam::new(Lang::Zh), reopened.instructions));
+}
+
+#[test]
+fn a_legend_stands_once_in_each_version_at_the_first_question_that_needs_it() {
+    let exam =
+        Exam::read("in=en&versions=4&q=paxos.chosen.1,raft.vote.1,raft.commit.1,raft.append.1&v=2", Lang::En).unwrap();
+    let catalog = Catalog::whole();
+    let paper = Paper::new(&exam, &catalog, Part::Questions, "");
+    for version in 0..exam.versions {
+        let file = paper.file(Some(version));
+        let (before, after) = file.split_once("t2 means an entry of term 2").unwrap();
+        assert!(!before.contains("<td>t") && after.contains("<td>t") && !after.contains("t2 means"), "{version}");
+        assert_eq!(file.matches("<h3>").count(), exam.rows.len());
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Tests the exported bank with a small model of Moodle's importer. Comments name the functions that it imitates.
 
 use super::stored;
+use crate::exams::arrangement::Place;
 use crate::exams::moodle::{Scope, file};
 use crate::exams::{Catalog, Exam, GUIDE, Row};
 use crate::i18n::Lang;
@@ -36,6 +37,10 @@ impl Element {
     /// `getpath` takes a text only if it has no elements in it.
     fn text(&self) -> String {
         let text = parse(&self.inner).remove(0);
+        if let Some(html) = text.inner.strip_prefix("<![CDATA[").and_then(|it| it.strip_suffix("]]>")) {
+            assert!(text.name == "text" && !html.contains("]]>"));
+            return html.trim().to_owned();
+        }
         assert!(text.name == "text" && !text.inner.contains(['<', '>', '\0', '\u{ffff}']));
         quick_xml::escape::unescape(text.inner.trim()).unwrap().into_owned()
     }
@@ -91,6 +96,7 @@ fn import(xml: &str) -> Result<Vec<Imported>, String> {
         let answers = Vec::from_iter(children.iter().filter(|it| it.name == "answer"));
         for part in answers.iter().copied().chain([child("questiontext"), child("generalfeedback")]) {
             let html = part.text();
+            assert!(part.inner.starts_with("<text><![CDATA["), "{name} may lose a space");
             assert!(part.attributes["format"] == "html" && !html.is_empty(), "{name}");
             assert_eq!(parse(&format!("<div>{html}</div>")).len(), 1, "{name}");
             assert!(!["<img", "<svg", "href=\"#"].iter().any(|it| html.contains(it)), "{name} needs the site");
@@ -124,7 +130,8 @@ fn every_question_is_imported_with_its_answer_and_a_category_for_its_case() {
         let row =
             Row { lesson: pool.about.id.into(), kind: pool.kind.into(), names: vec![pool.entries[0].name.clone()] };
         let bank = import(&file(&Exam { rows: vec![row], ..Exam::new(lang) }, &catalog, Scope::WholePools)).unwrap();
-        assert_eq!(bank.len(), pool.entries.len());
+        let fixed = catalog.find(pool.about.id, GUIDE).filter(|_| pool.kind != GUIDE).map_or(0, |it| it.entries.len());
+        assert_eq!(bank.len(), pool.entries.len() + fixed);
         let mut cases = BTreeMap::new();
         for entry in &pool.entries {
             let (item, found) = (entry.item(lang), bank.iter().find(|it| it.name == pool.id(entry)).unwrap());
@@ -132,6 +139,7 @@ fn every_question_is_imported_with_its_answer_and_a_category_for_its_case() {
             assert!(found.fractions.iter().map(|it| *it > 0.0).eq(right), "{found:?}");
             assert_eq!(found.feedback, item.reason);
             assert!(found.stem.contains(pool.about.title.get(lang)), "{found:?} does not name its lesson");
+            assert_eq!(found.stem.contains("style=\"overflow-x: auto\""), pool.kind != GUIDE, "{found:?}");
             for of_page in ["your card", "the card", "the stage", "in messages", "卡片", "舞台", "画面"] {
                 assert!(!found.stem.contains(of_page), "{found:?} speaks of the page");
             }
@@ -141,6 +149,18 @@ fn every_question_is_imported_with_its_answer_and_a_category_for_its_case() {
             assert_eq!(*cases.entry(entry.case).or_insert(&found.category), &found.category);
         }
         assert_eq!(BTreeSet::from_iter(cases.values()).len(), if pool.kind == GUIDE { 1 } else { cases.len() });
+    }
+}
+
+/// The manual tells teachers to draw from a whole kind.
+#[test]
+fn a_draw_from_a_kind_gives_no_letter_to_seven_in_ten_students() {
+    for pool in Catalog::whole().pools.iter().filter(|pool| pool.kind != GUIDE) {
+        let mut counts = BTreeMap::<String, usize>::new();
+        for item in pool.entries.iter().map(|entry| entry.item(Lang::En)).filter(|item| item.is_ordered) {
+            *counts.entry(Place::new(0, item).right_letters()).or_default() += 1;
+        }
+        assert!(counts.values().all(|count| count * 10 < pool.entries.len() * 7), "{}: {counts:?}", pool.kind);
     }
 }
 

@@ -13,6 +13,9 @@ export default {
     await page.locator('[data-lesson=paxos] input').check();
     await page.locator('[data-kind=guide] select').selectOption('1');
     await page.locator('[data-role=title]').fill('<b>Q&A</b>');
+    await page.locator('[data-role=date]').fill('12 March');
+    await page.locator('[data-role=instructions]').fill('No books.\nNo phones.');
+    await page.locator('[data-role=points]').selectOption('3');
     await page.locator('[data-role=versions]').selectOption('26');
     await page.locator('[data-role=repeats]').waitFor();
     await page.locator('[data-role=versions]').selectOption('2');
@@ -32,13 +35,24 @@ export default {
     await page.locator('[data-printed]').waitFor();
     await page.emulateMedia({ media: 'print' });
     const onPaper = await page.locator('body').innerText();
-    assert.match(onPaper, /^<b>Q&A<\/b>\s+Version A.*A-4\..*Version B.*B-4\./s);
+    assert.match(onPaper, /^<b>Q&A<\/b>\s+Version A.*12 March.*12 in all.*No books\.\nNo phones.*A-4\..*Version B.*B-4\./s);
     assert.doesNotMatch(onPaper, /Replace|Answer key|practice=/);
-    await page.emulateMedia({ media: 'screen' });
+    await page.emulateMedia({ media: null });
+
+    // On long pages each version takes one, so a blank back lies between them.
+    const pageCount = async () => (await page.pdf({ width: '210mm', height: '900mm' })).toString('latin1').match(/\/Type \/Page\b/g).length;
+    assert.equal(await pageCount(), 3);
+    await page.locator('[data-role=only]').selectOption('Only version B');
+    assert.equal(await pageCount(), 1);
+    const [file] = await Promise.all([page.waitForEvent('download'), page.locator('[data-role=save-exam]').click()]);
+    assert.equal(await readFile(await file.path(), 'utf8'), printed('questions', link, '--export', 'html', '--only', 'B').stdout);
+    await page.locator('[data-role=only]').selectOption('All versions');
 
     await page.locator('[data-role=replace]').first().click();
     await page.locator('[data-role=saved]', { hasText: 'as a draft' }).waitFor();
-    assert.equal((await questions.allTextContents()).filter((text) => !texts.includes(text)).length, 2);
+    assert.ok((await questions.allTextContents()).filter((text) => !texts.includes(text)).length >= 2);
+    const rows = (address) => new URLSearchParams(address.split('?').pop()).get('q').split(',');
+    assert.equal(rows(page.url()).filter((row) => !rows(link).includes(row)).length, 1);
     await page.evaluate(() => { location.hash = '#/teach/courses'; });
     await page.reload();
     await page.locator(`a[href="${new URL(link).hash}"]`).first().click();

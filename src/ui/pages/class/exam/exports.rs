@@ -1,9 +1,10 @@
 //! The ways in which an exam leaves the page: the printer, files, and its link.
 
+use super::form::select;
 use super::{ExamEditor, Message, site};
 use crate::exams::ADDRESS;
 use crate::exams::moodle::{self, Scope};
-use crate::exams::paper::Part;
+use crate::exams::paper::{Part, version_letter};
 use crate::i18n::{Lang, say};
 use crate::strings::{CourseStrings, LabStrings};
 use crate::ui::browser::documents::documents;
@@ -31,14 +32,19 @@ impl ExamEditor {
                     { button("print-key", say!(lang, "Print the key", "打印参考答案"), Message::Print(Part::Key)) }
                     { button("save-exam", say!(lang, "Download the exam", "下载试卷"), Message::SavePaper(Part::Questions)) }
                     { button("save-key", say!(lang, "Download the key", "下载参考答案"), Message::SavePaper(Part::Key)) }
+                    if self.exam.versions > 1 { { self.choice_of_version(ctx) } }
+                    <small class="quiet">{ lang.pick(
+                        "Print without the browser’s headers and footers: this page’s address opens the key.",
+                        "打印时请关闭浏览器的页眉和页脚：通过本页的地址可以打开参考答案。",
+                    ) }</small>
                 </div>
                 <h2>{ lang.pick("For Moodle", "Moodle 题库") }</h2>
                 <div class="beside__row">
                     { button("save-bank", say!(lang, "Download all versions’ questions ({chosen})", "下载各套试卷的题目（{chosen}）"), Message::SaveBank(Scope::Chosen)) }
                     { button("save-pools", say!(lang, "Download the whole pools ({all})", "下载所选题型的完整题库（{all}）"), Message::SaveBank(Scope::WholePools)) }
                     <small class="quiet">{ lang.pick(
-                        "Import the file into a question bank, as Moodle XML. We have not yet tried that in a real Moodle.",
-                        "请以 Moodle XML 格式把文件导入题库。我们还没有在真实的 Moodle 中试过。",
+                        "Import the file as Moodle XML. Draw random questions from a whole kind, since those of one case often share their answer. We have not yet tried the file in a real Moodle.",
+                        "请以 Moodle XML 格式把文件导入题库。随机抽题时请从整个题型中抽，因为同一情形的题目往往答案相同。我们还没有在真实的 Moodle 中试过这个文件。",
                     ) }</small>
                 </div>
                 <h2>{ lang.pick("For colleagues", "分享给同事") }</h2>
@@ -47,12 +53,25 @@ impl ExamEditor {
                         <CopyButton label={LabStrings::of(lang).teach_copy} text={site() + ADDRESS + &query} {disabled} {lang} />
                     </HandOut>
                     <small class="quiet">{ lang.pick(
-                        "It opens the key too, so print without the browser’s headers and footers.",
-                        "这个链接也能打开参考答案，所以打印时请关闭浏览器的页眉和页脚。",
+                        "It opens the key too.",
+                        "这个链接也能打开参考答案。",
                     ) }</small>
                 </div>
                 { saved_note(&query, lang) }
             </div>
+        }
+    }
+
+    fn choice_of_version(&self, ctx: &Context<Self>) -> Html {
+        let lang = ctx.props().lang;
+        let alone = (0..self.exam.versions).map(|it| say!(lang, "Only version {}", "仅 {} 卷", version_letter(it)));
+        let options = [say!(lang, "All versions", "全部各套")].into_iter().chain(alone).collect();
+        let on = ctx.link().callback(|index: usize| Message::PrintOnly(index.checked_sub(1)));
+        html! {
+            <label>
+                <span class="unseen">{ lang.pick("Versions to print or download", "要打印或下载哪几套试卷") }</span>
+                { select("only", options, self.only.map_or(0, |it| it + 1), on) }
+            </label>
         }
     }
 }

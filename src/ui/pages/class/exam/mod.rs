@@ -44,9 +44,11 @@ pub struct ExamEditor {
     /// The ticked lessons. One may have no questions in the exam.
     lessons: Vec<&'static About>,
     has_failed_fetch: bool,
-    /// What the preview shows. Printing takes all versions of that part.
+    /// What the preview shows, and what the browser prints.
     part: Part,
     version: usize,
+    /// The one version to print or download, or `None` for all.
+    only: Option<usize>,
     is_print_due: bool,
     /// The row that was replaced last, to tell a screen reader.
     replaced: Option<usize>,
@@ -66,6 +68,7 @@ pub enum Message {
     Edit(Edit),
     ShowVersion(usize),
     ShowPart(Part),
+    PrintOnly(Option<usize>),
     Print(Part),
     SavePaper(Part),
     SaveBank(Scope),
@@ -75,6 +78,9 @@ pub enum Message {
 #[derive(Clone)]
 pub enum Edit {
     Title(String),
+    Date(String),
+    Instructions(String),
+    Points(usize),
     Language(Lang),
     Versions(usize),
     /// `pool` is an index in the catalog.
@@ -106,7 +112,7 @@ fn site() -> String {
 
 impl ExamEditor {
     fn paper<'a>(&'a self, part: Part, site: &'a str) -> Paper<'a> {
-        Paper { exam: &self.exam, catalog: &self.catalog, part, site }
+        Paper::new(&self.exam, &self.catalog, part, site)
     }
 
     fn is_ticked(&self, lesson: &str) -> bool {
@@ -130,7 +136,10 @@ impl ExamEditor {
         self.replaced = None;
         match edit {
             Edit::Title(title) => exam.set_title(&title),
-            Edit::Language(lang) => exam.lang = lang,
+            Edit::Date(date) => exam.set_date(&date),
+            Edit::Instructions(instructions) => exam.set_instructions(&instructions),
+            Edit::Points(points) => exam.points = points,
+            Edit::Language(lang) => exam.set_lang(lang),
             Edit::Versions(versions) => exam.set_versions(versions, catalog, random),
             Edit::Count { pool, count } => exam.set_count(&catalog.pools[pool], count, random),
             Edit::Replace { row } => {
@@ -146,11 +155,12 @@ impl ExamEditor {
                 }
             }
             Edit::RemoveLesson(lesson) => {
-                exam.rows.retain(|row| row.lesson != lesson);
+                exam.remove_lesson(lesson);
                 self.lessons.retain(|about| about.id != lesson);
             }
         }
         self.version = self.version.min(exam.versions - 1);
+        self.only = self.only.filter(|version| *version < exam.versions && exam.versions > 1);
         site_url::replace(&[ADDRESS, &exam.query()].concat());
         SavedLinks::exams(documents()).save_edit(&before, &exam.query());
     }
@@ -202,6 +212,7 @@ impl Component for ExamEditor {
             has_failed_fetch: false,
             part: Part::Questions,
             version: 0,
+            only: None,
             is_print_due: false,
             replaced: None,
             random: Random::stream(js_sys::Math::random().to_bits(), 0),
@@ -229,14 +240,16 @@ impl Component for ExamEditor {
             Message::Edit(edit) => self.edit(edit),
             Message::ShowVersion(version) => self.version = version,
             Message::ShowPart(part) => self.part = part,
+            Message::PrintOnly(only) => (self.only, self.version) = (only, only.unwrap_or(self.version)),
             Message::Print(part) => {
                 self.part = part;
                 self.hand_out();
                 self.is_print_due = true;
             }
             Message::SavePaper(part) => {
-                let name = if part == Part::Key { "netsplit-exam-key.html" } else { "netsplit-exam.html" };
-                self.save(name, &self.paper(part, &site()).file());
+                let version = String::from_iter(self.only.map(|it| format!("-{}", paper::version_letter(it))));
+                let name = format!("netsplit-exam{version}{}.html", if part == Part::Key { "-key" } else { "" });
+                self.save(&name, &self.paper(part, &site()).file(self.only));
             }
             Message::SaveBank(scope) => {
                 let name = match scope {

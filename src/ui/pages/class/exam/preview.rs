@@ -1,9 +1,10 @@
-//! The preview of the exam or its answer key. The screen shows one version of the exam, and all versions are printed.
+//! The preview of the exam or its answer key. The screen shows one version, and the printer gets those that are chosen.
 
 use super::{Edit, ExamEditor, Message, site};
 use crate::exams::GUIDE;
 use crate::exams::paper::{Paper, Part, version_letter};
 use crate::i18n::say;
+use crate::ui::browser::sheet::Sheet;
 use yew::prelude::*;
 
 /// A piece of a [`Paper`], whose texts are escaped.
@@ -25,14 +26,16 @@ impl ExamEditor {
                     onclick={ctx.link().callback(move |_| Message::ShowVersion(version))}>{ version_letter(version).to_string() }</button>
             }
         };
+        let printed = paper.printed(self.only);
         let sheet = |version: usize| {
             html! {
-                <div class={classes!("paper", (version != self.version).then_some("exam__other"))} lang={exam.lang.tag()}>
+                <div class={classes!("paper", (version != self.version).then_some("exam__other"))} lang={exam.lang.tag()}
+                    data-version={printed.contains(&version).then(|| version.to_string())}>
                     { markup(paper.head(version)) }
-                    { for exam.order(version).into_iter().enumerate().map(|(position, row)| html! {
+                    { for (0..exam.rows.len()).map(|position| html! {
                         <div class="exam__question">
-                            { markup(paper.question(version, position, &exam.rows[row])) }
-                            if version == self.version { { self.remarks(&paper, position, row, ctx) } }
+                            { markup(paper.question(version, position)) }
+                            if version == self.version { { self.remarks(&paper, position, ctx) } }
                         </div>
                     }) }
                 </div>
@@ -60,21 +63,26 @@ impl ExamEditor {
                         "Some cases have too few moments for every version to get its own. This affects {repeated} of the questions, as noted below each.",
                         "有些情形的时刻不够用，无法让每套试卷都不同。有 {repeated} 道题因此重复，已在题目下方注明。") }</p>
                 }
-                <div>{ for (0..exam.versions).map(sheet) }</div>
+                if let Some(warning) = paper.copying_warning(lang) {
+                    <p class="notice beside__screen" role="status" data-role="alike">{ warning }</p>
+                }
+                <Sheet css={paper.footers(self.only)} />
+                <div>{ for (0..exam.versions).filter(|it| *it == self.version || printed.contains(it)).map(sheet) }</div>
             </>
         }
     }
 
     /// The *Replace* button and the notes below a question, which are not printed. `position` is the question's index
-    /// in the shown version, and `index` its index in `exam.rows`.
-    fn remarks(&self, paper: &Paper, position: usize, index: usize, ctx: &Context<Self>) -> Html {
+    /// in the shown version.
+    fn remarks(&self, paper: &Paper, position: usize, ctx: &Context<Self>) -> Html {
+        let index = paper.arrangement.versions[self.version][position].row;
         let (lang, row) = (ctx.props().lang, &self.exam.rows[index]);
         let pool = self.catalog.pool(row);
         let item = pool.entry(&row.names[self.version]).item(lang);
         let disabled = self.exam.count(pool) == pool.entries.len();
         let notes = [
             item.origin.as_ref().map(|_| item.title),
-            (row.kind == GUIDE).then_some(lang.pick("The same in every version", "各套试卷中都相同")),
+            (row.kind == GUIDE).then_some(lang.pick("In every version", "每套试卷都有这道题")),
             self.exam.repeats(row, &self.catalog).then_some(lang.pick("Repeats in some versions", "在几套试卷中重复")),
             disabled.then_some(lang.pick("No other question of this kind is left", "这一题型已没有别的题目")),
         ];
