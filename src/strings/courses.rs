@@ -77,9 +77,9 @@ super::tables! {
     cancel: "Cancel", "取消";
     added: "“{0}” was added.", "已加入“{0}”。";
     added_with_new_seeds: "“{0}” was added. It has new seeds, so students must pass it anew.", "已加入“{0}”。它使用新的种子，所以学生需要重新完成。";
-    added_with_old_programs: "“{0}” was added. It has new seeds, so students must pass its tasks anew. Programs that passed the original would count again.",
+    added_with_old_programs: "“{0}” was added. It has new seeds, so students must pass its tasks anew. Programs that passed the original course would count again.",
         "已加入“{0}”。它使用新的种子，所以学生需要重新完成任务。但在原课程中通过的程序仍会得分。";
-    added_with_old_passes: "“{0}” was added. Hand-ins for the original would count for it too. To ask for new work, edit it and give each student their own seeds.",
+    added_with_old_passes: "“{0}” was added. Hand-ins for the original course would count for it too. To ask for new work, edit it and give each student their own seeds.",
         "已加入“{0}”。为原课程提交的作业在这里也会得分。如果要求学生重做，请编辑它，并给每名学生各自的种子。";
     brought_back: "It is back in the list.", "已恢复到列表中。";
     erased: "It was deleted for good.", "已彻底删除。";

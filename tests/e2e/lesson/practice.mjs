@@ -124,9 +124,8 @@ export default {
     const first = await shown(lesson, 1);
     await press(lesson, 'PageDown');
     assert.equal(await page.locator(FEEDBACK).count(), 0);
-    await press(lesson, 'p');
-    await page.locator('.presenter .practice').waitFor();
     await page.setViewportSize({ width: 1024, height: 768 });
+    await press(lesson, 'p');
     await page.locator('[data-role=presenter-end]').waitFor();
     assert.equal(await page.locator('[role=tab]:visible, .practice__marks').count(), 0);
     await press(lesson, 'b');

@@ -43,6 +43,7 @@ export default {
     const pageCount = async () => (await page.pdf({ width: '210mm', height: '900mm' })).toString('latin1').match(/\/Type \/Page\b/g).length;
     assert.equal(await pageCount(), 3);
     await page.locator('[data-role=only]').selectOption('Only version B');
+    await page.locator('[data-version="0"]').waitFor({ state: 'detached' });
     assert.equal(await pageCount(), 1);
     const [file] = await Promise.all([page.waitForEvent('download'), page.locator('[data-role=save-exam]').click()]);
     assert.equal(await readFile(await file.path(), 'utf8'), printed('questions', link, '--export', 'html', '--only', 'B').stdout);

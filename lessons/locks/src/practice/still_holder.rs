@@ -123,7 +123,7 @@ impl Kind for StillHolder {
             .state(token_field("token", lang.pick("token", "令牌"), self.token))
             .state(lease_field(self.lease_ms, lang))
             .state(Field::words("renewal", lang.pick("renewal interval", "续期间隔"), seconds(self.renewal_ms, lang)))
-            .state(Field::words("age", lang.pick("last confirmed request", "最近获确认的请求"), age))
+            .state(Field::words("age", lang.pick("last request that K confirmed", "K 最近确认的请求"), age))
             .state(Field::words("unconfirmed", lang.pick("renewals sent since", "此后发出的续期"), self.unconfirmed))
             .claim(lang)
     }

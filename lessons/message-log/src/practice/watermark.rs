@@ -89,8 +89,8 @@ impl Kind for Watermark {
 
     fn prompt(&self, lang: Lang) -> Prompt {
         let question = lang.pick(
-            "The sender's log agrees with yours as far as it goes. Offsets count from 1, and the watermark is the last one that consumers may read; what they could read stays readable. What is your watermark after this fetch?",
-            "这次拉取方已有的记录都与你的一致。偏移量从 1 开始，水位线是消费者可以读取的最后一个偏移量，可读的记录不会再变成不可读。处理这次拉取之后，你的水位线是多少？",
+            "The brokers replicate as in Kafka. The sender's log agrees with yours as far as it goes. Offsets count from 1, and the watermark is the last one that consumers may read; what they could read stays readable. What is your watermark after this fetch?",
+            "各代理按 Kafka 的方式复制。这次拉取方已有的记录都与你的一致。偏移量从 1 开始，水位线是消费者可以读取的最后一个偏移量，可读的记录不会再变成不可读。处理这次拉取之后，你的水位线是多少？",
         );
         let has_unknown_end = self.watermark > 0 && self.sender.copied.min(self.other.copied) == 0;
         let question = match has_unknown_end {
