@@ -34,6 +34,7 @@ mod hostile;
 mod hunt;
 mod listed;
 mod newer_acts;
+mod outlooks;
 mod partitions;
 mod playground;
 mod positional_macros;

@@ -32,7 +32,7 @@ pub fn outlook(world: &World<Broadcast>, lang: Lang) -> Outlook {
             "The sequencer P1 is not running, so no new post gets a place, and nobody shows it.",
             "定序者 P1 没有运行，新帖子得不到位置，谁也不会显示它。"
         );
-        return Outlook::new(Some(SEQUENCER), words);
+        return Outlook::new(Some(SEQUENCER), words).denying_if(true);
     }
     let awake = || world.ids().filter(|id| is_awake(world, *id));
     let mut pairs = awake().flat_map(|author| awake().map(move |to| (author, to)));
@@ -49,7 +49,7 @@ pub fn outlook(world: &World<Broadcast>, lang: Lang) -> Outlook {
             "新帖子能到达 {all} 个成员中正在运行的 {count} 个。"
         ),
     };
-    Outlook::new(None, words)
+    Outlook::new(None, words).promising_if(count > 0).denying_if(count == 0)
 }
 
 /// The caption for one side of a partition.

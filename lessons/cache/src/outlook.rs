@@ -53,7 +53,10 @@ pub fn outlook(world: &World<LookAside>, lang: Lang) -> Outlook {
             "A{} 联系不上缓存，读和写都无法完成。", number(id)),
         Situation::Healthy => say("Every running app can reach the cache and the database.", "每个运行中的应用都能联系到缓存和数据库。"),
     } };
+    let has_app = world.protocol().app_ids().any(|id| is_awake(world, id));
     Outlook::new(None, sentence)
+        .promising_if(has_app && matches!(situation, Situation::Healthy))
+        .denying_if(matches!(situation, Situation::NoCache | Situation::NoDatabase(None)))
 }
 
 /// What the apps on one side of a partition can do.

@@ -25,9 +25,13 @@ fn trouble(world: &Sim, id: NodeId, lang: Lang) -> Option<String> {
     Some(This::name(world, id) + lang.pick(en, zh))
 }
 
+fn reachable_clients(world: &Sim) -> usize {
+    (C1.0..=C2.0).filter(|id| can_talk(world, DATABASE, NodeId(*id))).count()
+}
+
 /// A sentence on whom the database can serve.
 fn database_service(world: &Sim, lang: Lang) -> String {
-    let reachable = (C1.0..=C2.0).filter(|id| can_talk(world, DATABASE, NodeId(*id))).count();
+    let reachable = reachable_clients(world);
     if !is_awake(world, DATABASE) {
         say!(lang, "No request can be answered.", "请求都得不到答复。")
     } else if is_recovering(world) {
@@ -45,7 +49,9 @@ pub fn outlook(world: &Sim, lang: Lang) -> Outlook {
     // A server that is not running comes before one with a faulty disk. Without any trouble, `cause` is empty.
     let (node, cause) = troubled.min_by_key(|(id, _)| is_awake(world, *id)).unwrap_or((keeper, String::new()));
     if bank.mode == Mode::Wal {
-        return Outlook::new(Some(node), cause + &database_service(world, lang));
+        let has_client = reachable_clients(world) > 0;
+        let outlook = Outlook::new(Some(node), cause + &database_service(world, lang));
+        return outlook.promising_if(has_client && !is_recovering(world)).denying_if(!has_client);
     }
     let (mut open, mut all) = (0, 0);
     for from in bank.process_ids() {

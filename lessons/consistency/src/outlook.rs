@@ -52,7 +52,7 @@ pub fn outlook(world: &World<Store>, lang: Lang) -> Outlook {
             "每个运行中的客户端都能联系到自己的副本，写入也能复制到所有副本。"
         ),
     };
-    Outlook::new(None, words)
+    Outlook::new(None, words).promising_if(store.client_ids().any(|id| is_awake(world, id)))
 }
 
 /// What the replicas on one side of a partition do with a request.

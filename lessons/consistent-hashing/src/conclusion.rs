@@ -5,7 +5,7 @@
 //! once its new replicas have fetched their keys. Each helper returns `None` if its sentence does not apply.
 
 use crate::Ch;
-use crate::outlook::{has, sentence, talk};
+use crate::outlook::{has, outlook, talk};
 use crate::protocol::{Key, Message, Node, Note};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, What, World};
@@ -20,7 +20,7 @@ pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> String {
             let reason = delayed_change(aftermath, lang)
                 .or_else(|| membership(aftermath, lang))
                 .or_else(|| after_drop(aftermath, lang));
-            reason.map_or_else(String::new, |reason| reason + lang.pick(" ", "")) + &sentence(world, lang)
+            reason.map_or_else(String::new, |reason| reason + lang.pick(" ", "")) + &outlook(world, lang).sentence
         }
     }
 }

@@ -8,7 +8,7 @@ use super::{Ch, HashingLesson as This};
 use crate::protocol::{Key, Variant, View};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Power, World};
-use kit::session::Picture;
+use kit::session::{Outlook, Picture};
 
 /// Whether a key is on a node's disk.
 pub fn has(world: &World<Ch>, id: NodeId, key: Key) -> bool {
@@ -25,8 +25,7 @@ pub fn stored(world: &World<Ch>) -> Vec<Key> {
 /// Whether both nodes run, and hear each other.
 pub fn talk(world: &World<Ch>, a: NodeId, b: NodeId) -> bool {
     let runs = |id: NodeId| matches!(world.slots()[id.index()].power, Power::Up);
-    // `count_reachable` counts the listed nodes that `a` can talk with.
-    runs(a) && runs(b) && kit::count_reachable(world, a, [b].into_iter()) == 1
+    runs(a) && runs(b) && kit::can_talk(world, a, b)
 }
 
 /// The routers that reach a client and a storage node, each with the latest ring that it knows or can learn.
@@ -56,20 +55,22 @@ fn admits(world: &World<Ch>, id: NodeId, ring: &View) -> bool {
 }
 
 /// Says how many stored keys can be read, and from how many nodes. It then names blocked writes and missing routers.
-pub fn sentence(world: &World<Ch>, lang: Lang) -> String {
+pub fn outlook(world: &World<Ch>, lang: Lang) -> Outlook {
     let (config, routes, stored) = (world.protocol(), routes(world), stored(world));
     if routes.is_empty() {
-        return say!(
+        let sentence = say!(
             lang,
-            "No new request can get through, because no router reaches both a running client and a node.",
+            "No router reaches both a running client and a node, so no new request can get through.",
             "没有路由器能同时联系到运行中的客户端和节点，所以新的请求都无法完成。"
         );
+        return Outlook::new(None, sentence).denying_if(true);
     } else if routes.iter().all(|(_, ring)| ring.epoch() == 0) {
-        return say!(
+        let sentence = say!(
             lang,
             "No key can be read or written before a router within reach has a ring.",
             "能联系到的路由器还没有环，所以任何键都无法读写。"
         );
+        return Outlook::new(None, sentence);
     }
     // Whether some router can send this replica a request for the key, using a ring for which `is_fit` holds.
     let serves = |id: NodeId, key: Key, is_fit: &dyn Fn(&View) -> bool| {
@@ -114,7 +115,7 @@ pub fn sentence(world: &World<Ch>, lang: Lang) -> String {
     } else if routes.len() < config.routers.into() {
         words += &say!(lang, " Only {} can pass requests on.", "只有 {} 能转发请求。", This::name(world, routes[0].0));
     }
-    words
+    Outlook::new(None, words).promising_if(readable == all && blocked == 0)
 }
 
 /// How many of the stored keys are on one side of a partition.
@@ -141,7 +142,7 @@ fn a_key_can_be_read_until_its_last_replica_crashes() {
     for (id, expected) in [(3, "at least 2"), (1, "k1 from only one"), (4, "0 of 1")] {
         let crash = Input::node(NodeId(id), NodeFault::Crash);
         world.apply(&crash, Micros::from_ms(300), sink);
-        let text = sentence(&world, Lang::En);
+        let text = outlook(&world, Lang::En).sentence;
         assert!(text.contains(expected), "{text}");
     }
 }

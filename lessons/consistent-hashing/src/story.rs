@@ -39,8 +39,11 @@ impl Teaching for HashingLesson {
     fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
         Some(crate::conclusion::conclusion(aftermath, lang))
     }
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.attempt_timeout)
+    }
     fn outlook(world: &World<Ch>, lang: Lang) -> Option<Outlook> {
-        Some(Outlook::new(None, outlook::sentence(world, lang)))
+        Some(outlook::outlook(world, lang))
     }
     fn requests(world: &World<Ch>) -> Vec<(NodeId, Request)> {
         let config = world.protocol();

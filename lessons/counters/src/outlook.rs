@@ -78,6 +78,8 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
         }
     };
     Outlook::new(trouble.map(|(id, _)| id), spread + &end)
+        .promising_if(served > 0 && trouble.is_none())
+        .denying_if(served == 0)
 }
 
 /// What is wrong with a replica. A lost disk or a wrong clock is reported only while all clients `are_served`.

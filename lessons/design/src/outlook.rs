@@ -10,7 +10,8 @@ use kit::session::Outlook;
 pub fn outlook(world: &ShopWorld, lang: Lang) -> Outlook {
     let about = |node, sentence| Outlook::new(Some(node), sentence);
     if !can_talk(world, USERS, BALANCER) {
-        return about(BALANCER, say!(lang, "The users and the balancer cannot talk.", "用户和均衡器无法互通。"));
+        return about(BALANCER, say!(lang, "The users and the balancer cannot talk.", "用户和均衡器无法互通。"))
+            .denying_if(true);
     }
     let (design, mut servers) = (&world.protocol().design, state::servers(world));
     // Follows the path of an order. Each call drops the servers that cannot take the next hop, and counts the rest.
@@ -19,7 +20,8 @@ pub fn outlook(world: &ShopWorld, lang: Lang) -> Outlook {
         servers.len()
     };
     if keep_servers_reaching(&|_| BALANCER) == 0 {
-        return about(BALANCER, say!(lang, "The balancer reaches no server.", "均衡器联系不上任何服务器。"));
+        return about(BALANCER, say!(lang, "The balancer reaches no server.", "均衡器联系不上任何服务器。"))
+            .denying_if(true);
     }
     if design.has_raft() && !state::has_majority(world) {
         return Outlook::new(

@@ -102,7 +102,9 @@ pub fn outlook(world: &World<Dns>, lang: Lang) -> Outlook {
         ));
     }
     sentences.truncate(SENTENCES_MAX);
+    let has_user = dns.ids(Job::User).any(|id| is_awake(world, id));
     Outlook::new(None, sentences.join(lang.pick(" ", "")))
+        .promising_if(has_user && can_look_up && all_reach_a && all_reach_b)
 }
 
 /// A label for one side of a partition: the most important thing that its nodes cannot reach.

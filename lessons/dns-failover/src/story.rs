@@ -28,6 +28,9 @@ impl Teaching for This {
     kit::teaching!([failover, crowd, zone], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.probe_timeout)
+    }
     fn outlook(world: &World<Dns>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -41,7 +41,7 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
             "Without NN, no read or write can start, and no new copy can be ordered.",
             "没有 NN，读写都无法开始，也无法下令复制副本。"
         );
-        return Outlook::new(Some(nn), words);
+        return Outlook::new(Some(nn), words).denying_if(true);
     }
     let scarcest_file = replica_counts(world, healthy.only(&is_usable_by_client)).into_iter().min();
     let mut sentence = match scarcest_file {
@@ -91,6 +91,8 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
         );
     }
     Outlook::new(None, sentence)
+        .promising_if(scarcest_file.is_some_and(|(count, _)| count > 0))
+        .denying_if(!is_usable_by_client(nn))
 }
 
 /// A label for one side of a partition: whether it has the name node, and how many files.

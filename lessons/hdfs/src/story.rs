@@ -20,6 +20,9 @@ impl Teaching for This {
     kit::teaching!([writing, healing], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<engine::sim::Micros> {
+        Some(protocol.seconds(crate::protocol::HOP_S))
+    }
     fn outlook(world: &Cluster, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

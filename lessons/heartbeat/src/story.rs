@@ -13,7 +13,7 @@ use crate::properties::trusts;
 use crate::protocol::{Heartbeat, Never, Note};
 use crate::{HeartbeatLesson as This, experiments, outlook, tasks};
 use engine::i18n::Lang;
-use engine::sim::{Input, NodeFault, NodeId, Record, World};
+use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
@@ -31,6 +31,9 @@ impl Teaching for This {
     kit::teaching!([timeout, phi, swim], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.swim.as_ref().map_or_else(|| protocol.timeout(), |swim| swim.period))
+    }
     fn outlook(world: &World<Heartbeat>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -57,7 +57,7 @@ impl Teaching for This {
             ),
             _ => say!(lang, "No transaction waits for a lock.", "没有事务在等待锁。"),
         };
-        Some(Outlook::new(Some(DB), sentence))
+        Some(Outlook::new(Some(DB), sentence).denying_if(!is_awake(world, DB)))
     }
     fn requests(world: &World) -> Vec<(NodeId, Request)> {
         REQUESTS.into_iter().filter(|(id, _)| id.0 <= world.protocol().clients).collect()

@@ -4,6 +4,7 @@ use super::parts::{Site, balancer_at};
 use crate::protocol::Check;
 use engine::i18n::{Lang, say};
 use engine::sim::{Lie, Micros, NodeId};
+use kit::session::Outlook;
 use kit::{can_talk, is_awake};
 
 /// A server that neither hangs nor answers with errors.
@@ -12,18 +13,19 @@ const SECOND_US: u64 = 1_000_000;
 
 /// Compares the capacity of the working servers with the demand, in requests per second. Then it adds remarks on slow
 /// servers, the database and missing health checks.
-pub fn outlook(world: &Site, lang: Lang) -> String {
+pub fn outlook(world: &Site, lang: Lang) -> Outlook {
     let protocol = world.protocol();
+    let denial = |sentence| Outlook::new(None, sentence).denying_if(true);
     // The users have the ids after the database's. Each group of users sends to one balancer.
     let users = world.ids().filter(|id| *id > protocol.database() && can_talk(world, *id, protocol.balancer_of(*id)));
     // One item per connected group of users, so a balancer can appear several times.
     let reached_balancers: Vec<NodeId> = users.map(|id| protocol.balancer_of(id)).collect();
     if reached_balancers.is_empty() {
-        return say!(
+        return denial(say!(
             lang,
             "No users reach a running balancer, so no new request can be served.",
             "没有用户能联系到运行中的均衡器，新的请求都无法得到处理。"
-        );
+        ));
     }
     let (mut serving, mut with_database, mut slow, mut feeds_broken_server) = (0, 0, 0, false);
     for (id, slot) in protocol.server_ids().zip(world.slots()) {
@@ -52,7 +54,7 @@ pub fn outlook(world: &Site, lang: Lang) -> String {
     let (full_demand, connected_users) = (SECOND_US / request_gap_us, reached_balancers.len() as u64);
     let demand = (full_demand * connected_users).div_ceil(protocol.users.into());
     let mut sentence = match serving {
-        0 => return say!(lang, "No server can serve requests.", "没有服务器能处理请求。"),
+        0 => return denial(say!(lang, "No server can serve requests.", "没有服务器能处理请求。")),
         _ => say!(
             lang,
             "{serving} of {all} servers can serve, up to {capacity} requests a second; users usually send about {demand}.",
@@ -73,7 +75,7 @@ pub fn outlook(world: &Site, lang: Lang) -> String {
             "没有健康检查，请求仍可能发往不能服务的服务器。",
         );
     }
-    sentence
+    Outlook::new(None, sentence).promising_if(true)
 }
 
 /// The caption of one side of a partition, which consists of `nodes`.

@@ -30,8 +30,11 @@ impl Teaching for BalancingLesson {
     kit::teaching!([choosing, health], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.timeout)
+    }
     fn outlook(world: &Site, lang: Lang) -> Option<Outlook> {
-        Some(Outlook::new(None, outlook::outlook(world, lang)))
+        Some(outlook::outlook(world, lang))
     }
 
     fn gauges(_: &Site, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {

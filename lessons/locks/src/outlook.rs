@@ -25,10 +25,24 @@ pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
     let (locks, is_redlock) = (world.protocol(), world.protocol().mode == Mode::Redlock);
     let can_work =
         |id: &NodeId| reachable_servers(world, *id) >= locks.majority() && can_talk(world, *id, locks.storage());
-    let jobs = match (locks.worker_ids().filter(can_work).count(), locks.workers) {
+    let able = locks.worker_ids().filter(can_work).count();
+    // Such a worker renews its lease with every repeated request.
+    let misses_grants =
+        |id: &NodeId| locks.server_ids().any(|it| can_deliver(world, *id, it) && !can_deliver(world, it, *id));
+    let blocker = locks.worker_ids().find(misses_grants);
+    let outlook =
+        |node, sentence| Outlook::new(node, sentence).promising_if(able > 0 && blocker.is_none()).denying_if(able == 0);
+    let jobs = match (able, blocker) {
         _ if !is_awake(world, locks.storage()) => say!(lang, "No job can finish without S.", "没有 S，作业无法完成。"),
         (0, _) => say!(lang, "No new job can finish.", "新的作业无法完成。"),
-        (able, all) => {
+        (_, Some(id)) => say!(
+            lang,
+            "{} can ask for the lock but misses grants, so it can keep others waiting.",
+            "{} 能请求锁却收不到授予，因此可能让别人一直等待。",
+            name(world, id)
+        ),
+        (able, None) => {
+            let all = locks.workers;
             say!(lang, "{able} of {all} workers can finish a new job.", "{all} 个工作节点中有 {able} 个能完成新作业。")
         }
     };
@@ -49,10 +63,10 @@ pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
                     "连通最差的工作节点能联系到 5 台服务器中的 {least} 台，持锁需要 3 台。"
                 ),
             ),
-            None => return Outlook::new(None, jobs),
+            None => return outlook(None, jobs),
         },
     };
-    Outlook::new(node, opening + lang.pick(" ", "") + &jobs)
+    outlook(node, opening + lang.pick(" ", "") + &jobs)
 }
 
 /// Says how many servers still have a Redlock holder's key. It prefers a holder that has lost its majority.

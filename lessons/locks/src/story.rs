@@ -31,6 +31,9 @@ impl Teaching for This {
     kit::teaching!([leases, zookeeper, redlock], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.timeout)
+    }
     fn outlook(world: &World<Locks>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

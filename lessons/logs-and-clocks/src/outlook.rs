@@ -48,7 +48,7 @@ pub fn outlook(world: &World<Clocks>, lang: Lang) -> Outlook {
     } else {
         say!(lang, "Every bank can report to L.", "每家银行都能向 L 汇报。")
     };
-    Outlook::new(None, sentence + &clock_remark(world, lang))
+    Outlook::new(None, sentence + &clock_remark(world, lang)).denying_if(open_routes == 0)
 }
 
 /// Says how far the banks' clocks differ, and what that does under the current sort order. Empty if they agree.

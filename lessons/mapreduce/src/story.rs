@@ -10,7 +10,7 @@ use crate::protocol::{COORDINATOR, MapReduce, Message, Request, STORE, Task as P
 use crate::words::lines;
 use crate::{MapReduceLesson as This, experiment, tasks};
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, NodeId, World};
+use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Lesson, Outlook, Params, Seen, Teaching};
@@ -23,6 +23,9 @@ impl Teaching for This {
     kit::teaching!([undone, straggler, twice], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.timeout)
+    }
     fn outlook(world: &World<MapReduce>, lang: Lang) -> Option<Outlook> {
         let (all, reach) = (world.protocol().workers, |to| {
             world.protocol().worker_ids().filter(|id| can_talk(world, *id, to)).count()
@@ -47,7 +50,7 @@ impl Teaching for This {
                 "协调者能联系到 {all} 个工作节点中的 {some} 个。"
             ),
         };
-        Some(Outlook::new(Some(COORDINATOR), sentence))
+        Some(Outlook::new(Some(COORDINATOR), sentence).denying_if(!is_awake(world, COORDINATOR)))
     }
     fn requests(_: &World<MapReduce>) -> Vec<(NodeId, Request)> {
         vec![(COORDINATOR, Request::Start)]

@@ -11,7 +11,7 @@ use crate::protocol::{Message, MessageLog, Node, NodeSet, Note, Request, Variant
 use crate::words::{broker, brokers};
 use crate::{MessageLogLesson as This, experiment, tasks};
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, NodeFault, NodeId, Power};
+use engine::sim::{Input, Micros, NodeFault, NodeId, Power};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Teaching};
@@ -25,17 +25,33 @@ impl Teaching for This {
     kit::teaching!([acks, in_sync, epochs, offsets], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.timeout)
+    }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         let Some(leader) = view(world).leader else {
             let sentence =
                 say!(lang, "No broker leads, so new records have to wait.", "没有领导者，新的记录只能等待。");
             return Some(Outlook::new(Some(world.protocol().controller()), sentence));
         };
-        Some(Outlook::new(Some(leader), leader_outlook(world, leader, lang)))
+        let (protocol, in_sync) = (world.protocol(), view(world).in_sync);
+        let reaches_all = in_sync.ids().chain([protocol.producer()]).all(|id| can_talk(world, leader, id));
+        let outlook = Outlook::new(Some(leader), leader_outlook(world, leader, lang));
+        Some(
+            outlook
+                .promising_if(reaches_all && can_find_leader(world, leader) && in_sync.count() >= protocol.min_in_sync),
+        )
     }
     fn requests(world: &World) -> Vec<(NodeId, Request)> {
         vec![(world.protocol().producer(), Request::Send)]
     }
+}
+
+/// Whether the producer knows this leader, or can learn of it.
+fn can_find_leader(world: &World, leader: NodeId) -> bool {
+    let protocol = world.protocol();
+    producer(world).is_some_and(|it| it.view.leader == Some(leader))
+        || can_talk(world, protocol.controller(), protocol.producer())
 }
 
 fn leader_outlook(world: &World, leader: NodeId, lang: Lang) -> String {
@@ -51,6 +67,12 @@ fn leader_outlook(world: &World, leader: NodeId, lang: Lang) -> String {
         )
     } else if !can_talk(world, leader, protocol.producer()) {
         say!(lang, "P and the leader {name} cannot exchange messages.", "P 与领导者 {name} 无法互通消息。")
+    } else if !can_find_leader(world, leader) {
+        say!(
+            lang,
+            "{name} leads, but P has not learned that, and cannot talk with K.",
+            "{name} 是领导者，但 P 还不知道，也无法与 K 通信。"
+        )
     } else if protocol.variants.has(Variant::AcksOne) {
         say!(
             lang,

@@ -9,7 +9,7 @@ use crate::parts::{firing, monitor, operator, used_ppm};
 use crate::protocol::{Alert, Ask, FULL_PPM, Monitoring};
 use crate::{MonitoringLesson as This, experiments, outlook, tasks, view};
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, NodeId, World};
+use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
@@ -24,6 +24,9 @@ impl Teaching for This {
     kit::teaching!([gray_failure, budget, disks], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(_: &Self::P) -> Option<Micros> {
+        Some(crate::protocol::PATIENCE)
+    }
     fn outlook(world: &World<Monitoring>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -58,7 +58,7 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
         if !apart.is_empty() {
             sentence += &say!(lang, " But {} cannot talk with it.", "但 {} 无法与它通信。", names(paxos, &apart, lang));
         }
-        return Outlook::new(Some(id), sentence);
+        return Outlook::new(Some(id), sentence).promising_if(apart.len() < paxos.client_ids().count());
     }
     let need = promises.max(votes);
     let with_quorum: Vec<NodeId> = paxos.proposers().filter(|id| reach(*id) >= need).collect();
@@ -112,7 +112,12 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
             ),
         };
     }
+    // A proposer that learns a chosen value answers without a ballot.
+    let may_know_value = paxos.mode == Mode::Single
+        && paxos.machine_ids().any(|id| leads(world, id) || !world.slots()[id.index()].disk.votes.is_empty());
     Outlook::new(None, choice_without_proposer(world, lang).unwrap_or_default() + &sentence)
+        .promising_if(paxos.mode == Mode::Single && !with_quorum.is_empty())
+        .denying_if(with_quorum.is_empty() && promises == votes && !may_know_value)
 }
 
 /// With a single value and a stopped proposer, says that a value is chosen, or can still be chosen by the accept

@@ -11,7 +11,7 @@ use crate::protocol::{FIRST_INSTANCE, Message, Mode, Note, Paxos, Phase, Request
 use crate::view::{fruitless, value_words};
 use crate::{PaxosLesson, experiments, outlook, tasks};
 use engine::i18n::{Lang, say};
-use engine::sim::{NodeId, Record, World};
+use engine::sim::{Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Played;
@@ -32,6 +32,9 @@ impl Teaching for PaxosLesson {
 
     fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
         Some(crate::conclusion::conclusion(aftermath, lang))
+    }
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.ballot_timeout)
     }
     fn outlook(world: &World<Paxos>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

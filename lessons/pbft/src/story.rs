@@ -9,7 +9,7 @@ use crate::protocol::{CLIENT, Note, Pbft, Request, Value};
 use crate::replicas::{R1, Step, client, honest, replica};
 use crate::{PbftLesson as This, experiment, tasks};
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{Input, Lie, NodeFault, NodeId, World};
+use engine::sim::{Input, Lie, Micros, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
@@ -22,6 +22,9 @@ impl Teaching for This {
     kit::teaching!([two_proposals, why_commit, why_four], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.timeout)
+    }
     fn outlook(world: &World<Pbft>, lang: Lang) -> Option<Outlook> {
         let pbft = world.protocol();
         let honest = honest(world);
@@ -31,7 +34,8 @@ impl Teaching for This {
             .iter()
             .filter(|id| is_awake(world, **id))
             .map(|id| count_reachable(world, *id, honest.iter().copied()));
-        let sentence = match reached.max().unwrap_or(0) as u32 {
+        let most = reached.max().unwrap_or(0) as u32;
+        let sentence = match most {
             _ if liars > pbft.f() => say!(
                 lang,
                 "More replicas lie than {} can tolerate, so nothing is promised.",
@@ -49,7 +53,7 @@ impl Teaching for This {
                 "没有诚实的副本能与 {quorum} 个诚实的副本（含自己）双向通信，不足法定人数。"
             ),
         };
-        Some(Outlook::new(None, sentence))
+        Some(Outlook::new(None, sentence).denying_if(liars == 0 && most < quorum))
     }
     fn requests(world: &World<Pbft>) -> Vec<(NodeId, Request)> {
         Vec::from_iter(client(world).is_none_or(|it| !it.has_asked).then_some((CLIENT, Request::Send)))

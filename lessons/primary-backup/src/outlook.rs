@@ -31,7 +31,7 @@ fn blocked_hop(world: &World<Store>, book: &Book) -> Option<(NodeId, NodeId)> {
 }
 
 /// The sentence on whether `first`, the primary or the head of the chain, can take writes.
-fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> String {
+fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Outlook {
     let (server, View { number, members }) = (&world.protocol().server, &book.view);
     let is_chain = server.mode == Mode::Chain;
     let replier = members.last().copied().filter(|_| is_chain).unwrap_or(first);
@@ -39,6 +39,7 @@ fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Strin
         can_deliver(world, client, first) && (can_deliver(world, first, client) || can_deliver(world, replier, client))
     };
     let has_old_view = || disk(world, first).is_some_and(|disk| disk.seen.number < *number);
+    let mut can_write = false;
     let status = if !is_awake(world, first) {
         say!(lang, "is not running", "没有在运行")
     } else if is_wiped(world, book, first) {
@@ -53,21 +54,23 @@ fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Strin
         let is_stuck = !answers_early && (!is_chain || !can_deliver(world, from, to));
         let to = This::name(world, to);
         let end = if is_stuck { lang.pick(", so they have to wait", "，写入只能等待") } else { "" };
-        return say!(
-            lang,
-            "S{from} cannot get writes confirmed by {to}{end}.",
-            "S{from} 得不到 {to} 对写入的确认{end}。"
-        );
+        let sentence =
+            say!(lang, "S{from} cannot get writes confirmed by {to}{end}.", "S{from} 得不到 {to} 对写入的确认{end}。");
+        return Outlook::new(Some(first), sentence);
     } else if !world.protocol().client_ids().any(is_served) {
         say!(lang, "reaches no running client", "联系不上任何运行中的客户端")
-    } else if members.len() > 1 {
-        say!(lang, "can take writes and copy them to {}", "可以接受写入，并复制给 {}", listed(&members[1..], ", "))
-    } else if server.witness {
-        say!(lang, "can take writes and copy them to the view service", "可以接受写入，并复制给视图服务")
     } else {
-        say!(lang, "can take writes, but has no backup", "可以接受写入，但没有备份")
+        can_write = true;
+        if members.len() > 1 {
+            say!(lang, "can take writes and copy them to {}", "可以接受写入，并复制给 {}", listed(&members[1..], ", "))
+        } else if server.witness {
+            say!(lang, "can take writes and copy them to the view service", "可以接受写入，并复制给视图服务")
+        } else {
+            say!(lang, "can take writes, but has no backup", "可以接受写入，但没有备份")
+        }
     };
-    say!(lang, "The {}, S{first}, {status}.", "{} S{first} {status}。", first_role(world, lang))
+    let sentence = say!(lang, "The {}, S{first}, {status}.", "{} S{first} {status}。", first_role(world, lang));
+    Outlook::new(Some(first), sentence).promising_if(can_write)
 }
 
 /// The sentence on what the view service can do about a failed member; `None` if there is nothing to say.
@@ -114,9 +117,9 @@ pub fn outlook(world: &World<Store>, lang: Lang) -> Option<Outlook> {
         let sentence = say!(lang, "No server is in charge yet.", "还没有服务器负责。");
         return Some(Outlook::new(None, sentence));
     };
-    let remedy = remedy(world, book, first, lang).unwrap_or_default();
-    let sentence = writes(world, book, first, lang) + &remedy;
-    Some(Outlook::new(Some(first), sentence))
+    let mut outlook = writes(world, book, first, lang);
+    outlook.sentence += &remedy(world, book, first, lang).unwrap_or_default();
+    Some(outlook)
 }
 
 /// The label for one side of a partition: whether its nodes can keep or form a view.

@@ -29,6 +29,9 @@ impl Teaching for This {
     kit::teaching!([takeover, chain], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.server.dead_time())
+    }
     fn outlook(world: &World<Store>, lang: Lang) -> Option<Outlook> {
         outlook::outlook(world, lang)
     }

@@ -144,7 +144,13 @@ pub fn outlook(world: &World<Quorums>, lang: Lang) -> Outlook {
             sentence += warning;
         }
     }
+    let serves_client = |me: NodeId| {
+        has_quorums(world, me, &|id| can_talk(world, me, id)).contains(&true)
+            && quorums.client_ids().any(|id| can_talk(world, id, me))
+    };
     Outlook::new(None, sentence)
+        .promising_if((0..quorums.coordinators()).map(NodeId).any(serves_client))
+        .denying_if(readers.is_empty() && writers.is_empty())
 }
 
 /// The label for one side of a partition: how many replicas it has, and what they can do.

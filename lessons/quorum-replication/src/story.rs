@@ -10,7 +10,7 @@ use crate::protocol::{Command, Message, Node, Quorums, Register, Reply, Request,
 use crate::view::{Access, latest, newest};
 use crate::{QuorumReplicationLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
-use engine::sim::{Input, NodeId, Record, World};
+use engine::sim::{Input, Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
@@ -34,6 +34,9 @@ impl Teaching for This {
     kit::teaching!([quorums, conflicts, sloppy, empty_disk], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.deadline)
+    }
     fn outlook(world: &World<Quorums>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -76,14 +76,18 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
         };
         sentence = say!(lang, "{name} leads and reaches {count}, {end}.", "领导者 {name} 能联系到 {count}，{end}。");
     }
-    if !leader.is_some_and(|(_, reach)| reach.is_majority()) {
+    let serves = |id| raft.client_ids().any(|client| can_talk(world, id, client));
+    // The server that could commit, now or after an election.
+    let mut able = leader.filter(|(_, reach)| reach.is_majority());
+    if able.is_none() {
         let may_stand = |id| {
             world.slot(id).is_some_and(|slot| {
                 let server = slot.node.as_ref().and_then(|node| node.server());
                 server.is_none_or(|server| raft.may_stand(server, &slot.disk.log, id))
             })
         };
-        sentence += &match best_connected(world, &may_stand).filter(|(_, reach)| reach.is_majority()) {
+        able = best_connected(world, &may_stand).filter(|(_, reach)| reach.is_majority());
+        sentence += &match able {
             Some((_, reach)) => say!(
                 lang,
                 " A candidate could reach {}, enough to win.",
@@ -98,6 +102,8 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
         };
     }
     Outlook::new(leader.map(|(id, _)| id), sentence)
+        .promising_if(able.is_some_and(|(id, _)| serves(id)))
+        .denying_if(able.is_none())
 }
 
 /// The label of one side of a partition: how many members run there. If the side has a leader, its log says who the

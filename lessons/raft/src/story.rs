@@ -14,7 +14,7 @@ use super::{RaftLesson, experiments, outlook, tasks};
 use crate::protocol::{Change, Command, Raft, Role};
 use crate::setup::LEADER_ROLE;
 use engine::i18n::Lang;
-use engine::sim::{NodeId, World};
+use engine::sim::{Micros, NodeId, World};
 use kit::register;
 use kit::session::experiment::Experiment;
 use kit::session::{Aftermath, Outlook, Teaching};
@@ -29,6 +29,9 @@ impl Teaching for RaftLesson {
 
     fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
         Some(crate::conclusion::conclusion(aftermath, lang))
+    }
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.election_timeout_min)
     }
     fn outlook(world: &World<Raft>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

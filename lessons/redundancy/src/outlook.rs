@@ -30,7 +30,8 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
                     "The front end is not running, so no request can be served, however many modules work.",
                     "前端没有运行，无论多少模块完好，都无法处理请求。"
                 ),
-            );
+            )
+            .denying_if(true);
         }
         _ if plant.is_standby => standby(world, lang),
         margin => say!(
@@ -60,7 +61,16 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
             false => say!(lang, " No module can be repaired.", "模块都无法得到维修。"),
         };
     }
-    Outlook::new(Some(front), sentence)
+    // Modules that wear out need their repairs.
+    let can_last = plant.wear.is_none() || plant.module_ids().any(|id| can_talk(world, id, plant.workshop()));
+    let has_client = plant.clients().into_iter().any(|id| can_talk(world, id, front));
+    let has_enough = match plant.is_standby {
+        true => {
+            count(world, is_active) == 1 && plant.module_ids().any(|id| is_active(world, id) && is_useful(world, id))
+        }
+        false => useful >= needed,
+    };
+    Outlook::new(Some(front), sentence).promising_if(has_client && has_enough && can_last).denying_if(!has_client)
 }
 
 /// Says who is active, how many spares could take over, and who misses the heartbeats.

@@ -26,6 +26,9 @@ impl Teaching for This {
     kit::teaching!([two_of_three, spare, repair], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(_: &Self::P) -> Option<Micros> {
+        Some(crate::protocol::DEADLINE)
+    }
     fn outlook(world: &Plant, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -87,7 +87,7 @@ pub fn outlook(world: &World<Retry>, lang: Lang) -> Outlook {
         true if is_log_unreachable => OPERATOR,
         _ => SERVICE,
     };
-    Outlook::new(Some(node), sentence)
+    Outlook::new(Some(node), sentence).promising_if(service.answered > 0).denying_if(service.answered == 0)
 }
 
 /// Who can answer the running clients on one side of a partition.

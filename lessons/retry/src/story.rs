@@ -8,7 +8,7 @@ use super::view::{chart, measured};
 use super::{RetryLesson, experiments, outlook, tasks};
 use crate::protocol::{Client, FIRST_CLIENT, Node, Request, Retry, SERVICE};
 use engine::i18n::Lang;
-use engine::sim::{NodeId, Power, Record, What, World};
+use engine::sim::{Micros, NodeId, Power, Record, What, World};
 use kit::answers;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
@@ -23,6 +23,9 @@ impl Teaching for RetryLesson {
 
     fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
         Some(crate::conclusion::conclusion(aftermath, lang))
+    }
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.timeout)
     }
     fn outlook(world: &World<Retry>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

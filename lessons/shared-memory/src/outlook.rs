@@ -14,7 +14,7 @@ pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
     let servers_reached = |id| abd.server_ids().filter(|server| can_talk(world, id, *server)).count();
     let awake_clients = || abd.client_ids().filter(|id| is_awake(world, *id));
     let Some(least) = awake_clients().map(servers_reached).min() else {
-        return Outlook::new(None, say!(lang, "No client is running.", "没有客户端在运行。"));
+        return Outlook::new(None, say!(lang, "No client is running.", "没有客户端在运行。")).denying_if(true);
     };
     let worst_connected = joined(
         awake_clients().filter(|id| servers_reached(*id) == least).map(|id| format!("C{}", abd.number(id))),
@@ -58,6 +58,8 @@ pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
             abd.servers
         ),
     )
+    .promising_if(working_clients > 0)
+    .denying_if(working_clients == 0)
 }
 
 /// The label of one side of a partition: whether it has enough servers. `None` for a side without a client, since

@@ -41,13 +41,14 @@ fn link_where(test: &dyn Fn(NodeId, NodeId) -> bool) -> Option<(NodeId, NodeId)>
 }
 
 /// Describes the worst fault that affects new orders.
-fn about_orders(world: &World<Tracing>, lang: Lang) -> String {
+fn about_orders(world: &World<Tracing>, lang: Lang) -> Outlook {
     let (slot, network) = (|id: NodeId| &world.slots()[id.index()], world.network());
     let is_missing = |id: NodeId| (is_awaited_service(id) || id == USER) && !is_awake(world, id);
     let is_delayed = |a: NodeId, b: NodeId| {
         b != USER && a != USER && network.settings(a, b).latency != network.default_settings().latency
     };
-    if let Some(who) = names_where(world, lang, &is_missing) {
+    let is_blocked = world.ids().any(is_missing) || link_where(&|a, b| !can_talk(world, a, b)).is_some();
+    let sentence = if let Some(who) = names_where(world, lang, &is_missing) {
         say!(lang, "Without {who}, new orders cannot succeed.", "没有 {who}，新订单无法成功。")
     } else if let Some((a, b)) = link_where(&|a, b| !can_talk(world, a, b)) {
         say!(
@@ -76,13 +77,15 @@ fn about_orders(world: &World<Tracing>, lang: Lang) -> String {
             name(b)
         )
     } else {
-        say!(lang, "Orders can succeed.", "订单可以成功。")
-    }
+        return Outlook::new(None, say!(lang, "Orders can succeed.", "订单可以成功。")).promising_if(true);
+    };
+    Outlook::new(None, sentence).denying_if(is_blocked)
 }
 
 /// Describes what becomes of new orders, and then whatever can lose or misplace their spans.
 pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
-    let mut sentence = about_orders(world, lang);
+    let mut outlook = about_orders(world, lang);
+    let mut sentence = core::mem::take(&mut outlook.sentence);
     if is_awake(world, ORDERS) && (!can_deliver(world, ORDERS, WORKER) || makes_errors(world, WORKER)) {
         sentence += lang.pick(" W's jobs may never be done.", "W 的后台任务可能完不成。");
     }
@@ -114,7 +117,8 @@ pub fn outlook(world: &World<Tracing>, lang: Lang) -> Outlook {
             _ => say!(lang, " F records every trace.", "F 记录每条调用链。"),
         };
     }
-    Outlook::new(None, sentence)
+    outlook.sentence = sentence;
+    outlook
 }
 
 /// The label of one side of a partition: how many services can reach its collector.

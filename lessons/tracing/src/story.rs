@@ -25,6 +25,11 @@ impl Teaching for This {
     kit::teaching!([trace, sampling, clocks], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(_: &Self::P) -> Option<Micros> {
+        Some(crate::protocol::PATIENCE)
+    }
+    // An order makes five calls, one after another.
+    const ROUND_TRIPS: u64 = 6;
     fn outlook(world: &World<Tracing>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -26,7 +26,8 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
         return Outlook::new(
             Some(coordinator_id),
             say!(lang, "T is {state}, so no transfer can begin. {effect}", "T {state}，无法开始转账。{effect}"),
-        );
+        )
+        .denying_if(true);
     }
     let names_of_banks = |is: &dyn Fn(NodeId) -> bool| {
         joined(banks(world).filter(|id| is(*id)).map(|id| format!("B{id}")), lang.pick(", ", "、"))
@@ -73,6 +74,8 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
             "T 与 {banks_reached}/{all} 家银行、{clients_reached}/{clients} 个客户端互通。{effect}"
         ),
     )
+    .promising_if(!misses_a_bank && !banks(world).any(is_frozen))
+    .denying_if(clients_reached == 0)
 }
 
 /// The caption for one side of a partition.

@@ -13,7 +13,7 @@ use super::{TransactionsLesson as This, experiments, tasks};
 use crate::protocol::{Body, Mode, Phase, Request, State, Transactions, Tx};
 use crate::view::current;
 use engine::i18n::{Lang, Text, say};
-use engine::sim::{Input, NodeId};
+use engine::sim::{Input, Micros, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Outlook, Seen, Teaching};
@@ -35,6 +35,9 @@ impl Teaching for This {
     kit::teaching!([two_phase, three_phase, saga], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(protocol.step_timeout)
+    }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(crate::outlook::outlook(world, lang))
     }

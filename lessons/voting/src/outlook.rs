@@ -24,16 +24,19 @@ fn runs(world: &World, id: NodeId) -> bool {
 }
 
 fn reaches(world: &World, from: NodeId, to: NodeId) -> bool {
-    runs(world, from) && runs(world, to) && world.network().cut(from, to).is_none()
+    let network = world.network();
+    runs(world, from)
+        && runs(world, to)
+        && network.cut(from, to).is_none()
+        && network.settings(from, to).loss_ppm < ALWAYS
 }
 
 pub fn outlook(world: &World, lang: Lang) -> Outlook {
-    let (node, sentence) = match world.protocol() {
-        Voting::Majority(protocol) => (Some(protocol.client_id()), majority_outlook(protocol, world, lang)),
+    match world.protocol() {
+        Voting::Majority(protocol) => majority_outlook(protocol, world, lang),
         Voting::Quorum(protocol) => quorum_outlook(protocol, world, lang),
-        Voting::Byzantine(protocol) => (None, byzantine_outlook(protocol, world, lang)),
-    };
-    Outlook::new(node, sentence)
+        Voting::Byzantine(protocol) => byzantine_outlook(protocol, world, lang),
+    }
 }
 
 /// How many answers a voter needs at least. The broken variant takes the majority of however few have arrived.
@@ -44,10 +47,12 @@ pub fn needed(protocol: &Majority) -> usize {
     }
 }
 
-fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> String {
+fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> Outlook {
     let (client, need) = (protocol.client_id(), needed(protocol));
     if !runs(world, client) {
-        return say!(lang, "The client is not running, so it cannot get a result.", "客户端没有运行，无法得到结果。");
+        let sentence =
+            say!(lang, "The client is not running, so it cannot get a result.", "客户端没有运行，无法得到结果。");
+        return Outlook::new(Some(client), sentence).denying_if(true);
     }
     // The most right answers that any working voter can get, and how many voters can get enough.
     let (mut most, mut voters) = (None, 0);
@@ -83,7 +88,9 @@ fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> String {
             "若再发请求，至多 {right}/{all} 个模块和 {voters}/3 个表决器能送达正确答案"
         ),
     };
-    say!(lang, "{why}, so the client {verdict} the right result.", "{why}，所以客户端{verdict}正确结果。")
+    let sentence =
+        say!(lang, "{why}, so the client {verdict} the right result.", "{why}，所以客户端{verdict}正确结果。");
+    Outlook::new(Some(client), sentence).promising_if(most_voters_succeed)
 }
 
 /// What a number of votes suffices for. An update begins with a read, so it needs both quorums.
@@ -104,7 +111,7 @@ fn access(protocol: &Quorum, votes: u16) -> Access {
 }
 
 /// Describes the client that can get the fewest votes, and the one that can get the most if they differ.
-fn quorum_outlook(protocol: &Quorum, world: &World, lang: Lang) -> (Option<NodeId>, String) {
+fn quorum_outlook(protocol: &Quorum, world: &World, lang: Lang) -> Outlook {
     let talk = |a, b| reaches(world, a, b) && reaches(world, b, a);
     // A copy gives no vote while it cannot learn the outcome of the update that locks it.
     let is_stuck = |id| {
@@ -153,7 +160,8 @@ fn quorum_outlook(protocol: &Quorum, world: &World, lang: Lang) -> (Option<NodeI
         words += lang
             .pick("A copy stays locked while its client is out of reach.", "联系不到锁定它的客户端，副本就一直锁定。");
     }
-    (Some(worst_off), words.trim_end().to_owned())
+    let can_read = most_votes.is_some_and(|votes| votes >= protocol.r());
+    Outlook::new(Some(worst_off), words.trim_end().to_owned()).promising_if(can_read).denying_if(!can_read)
 }
 
 /// How many faulty generals OM(m) withstands: at most m, and k of them only if there are more than 2k + m generals
@@ -163,29 +171,21 @@ fn faults_tolerated(protocol: &Byzantine) -> u16 {
     m.min(protocol.generals.saturating_sub(m + 1) / 2)
 }
 
-fn byzantine_outlook(protocol: &Byzantine, world: &World, lang: Lang) -> String {
-    // A cut link makes one of its ends faulty. The smallest set of generals that explains every fault counts.
-    let mut faulty = u32::from(protocol.generals);
-    // Tries every set of generals, as a bit mask.
-    for set in 0..1_u32 << protocol.generals {
-        let is_blamed = |id: NodeId| set >> id.0 & 1 == 1;
-        if set.count_ones() < faulty
-            && protocol.general_ids().all(|id| is_blamed(id) || runs(world, id) && !lies(world, id))
-            && world.network().cuts().all(|(from, to)| is_blamed(from) || is_blamed(to))
-        {
-            faulty = set.count_ones();
-        }
-    }
+fn byzantine_outlook(protocol: &Byzantine, world: &World, lang: Lang) -> Outlook {
+    // As in the verdict, a message that cannot arrive counts against its sender.
+    let is_unheard = |id| protocol.general_ids().any(|to| to != id && runs(world, to) && !reaches(world, id, to));
+    let faulty = protocol.general_ids().filter(|id| !runs(world, *id) || lies(world, *id) || is_unheard(*id)).count();
     let (all, most) = (protocol.generals, faults_tolerated(protocol));
     let verdict = match faulty <= most.into() {
         true => lang.pick("can agree", "可以达成一致"),
         false => lang.pick("cannot count on agreeing", "不能指望达成一致"),
     };
-    say!(
+    let sentence = say!(
         lang,
-        "With {faulty} of {all} generals lying, stopped or behind a cut, the loyal ones {verdict}: their vote withstands {most}.",
-        "{all} 个将军中有 {faulty} 个说谎、停止或链路被切断，忠诚者{verdict}：表决能容忍 {most} 个。"
-    )
+        "With {faulty} of {all} generals lying, stopped or unheard, the loyal ones {verdict}: their vote withstands {most}.",
+        "{all} 个将军中有 {faulty} 个说谎、停止或消息送不到，忠诚者{verdict}：表决能容忍 {most} 个。"
+    );
+    Outlook::new(None, sentence).promising_if(faulty <= most.into())
 }
 
 /// The verdict on the nodes that run on one side of a partition; `None` if no server runs there.

@@ -28,6 +28,13 @@ impl Teaching for VotingLesson {
     fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
         Some(crate::conclusion::conclusion(aftermath, lang))
     }
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        Some(match protocol {
+            Voting::Majority(it) => it.deadline,
+            Voting::Quorum(it) => it.retry,
+            Voting::Byzantine(it) => it.delay_max + it.delay_max,
+        })
+    }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -49,10 +49,11 @@ pub use lesson::declarations::{
     About, Backdrop, Breakage, Handled, LieChoice, MarkKind, NodeView, Place, Prediction, Refutation, RequestChoice,
     Returned, Role, Stage, StoryStep, Task, Track, ViewRow, Without,
 };
-pub use lesson::declarations::{Demonstration, Gauge, Outlook, StatedTask, Story, TaskCondition};
+pub use lesson::declarations::{Demonstration, Gauge, StatedTask, Story, TaskCondition};
 pub use lesson::experiment;
 pub use lesson::logs::{LogWords, Logs, ReadLogs};
 pub use lesson::node_facts::NodeFacts;
+pub use lesson::outlook::{Outlook, Progress};
 pub use lesson::param_reader::Chosen;
 pub use lesson::params::{Choice, EDITION, Param, ParamError, ParamKind, Params, VARIANT, span, span_ends};
 pub use lesson::recent_events::{Seen, SeenMessage};
@@ -101,5 +102,7 @@ pub use search::fuzz::{FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, 
 pub use search::linearity::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged, linearity};
 pub use search::parallel::{Cleared, Scouted, Scouting};
 pub use view::cut::{Crossing, Cut, CutMove};
+#[doc(hidden)]
+pub use view::fault_labels::mean_latency;
 pub use view::fault_labels::short;
 pub use view::filter::{News, Sieve, Sort};

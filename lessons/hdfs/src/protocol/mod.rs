@@ -46,7 +46,7 @@ pub const BAD_NIC: Lie = Lie(1);
 /// The interval of heartbeats, and of the check for missing replicas, in seconds of cluster time.
 const HEARTBEAT_S: u64 = 3;
 /// The timeout for each hop of a pipeline, in seconds of cluster time.
-const HOP_S: u64 = 2;
+pub(crate) const HOP_S: u64 = 2;
 
 /// A rule that is left out or put in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -159,11 +159,7 @@ pub(super) fn link_groups(builder: &ItemBuilder<'_>, from: NodeId, to: NodeId) -
         max: 100,
         make,
     };
-    let mean = match now.latency {
-        Latency::Fixed(mean) | Latency::Normal(mean, _) => mean,
-        Latency::Uniform(low, high) => Micros(low.0.midpoint(high.0)),
-        Latency::Exponential(least, tail) => least + tail,
-    };
+    let mean = kit::session::mean_latency(now.latency);
     vec![Group {
         title: &words::QUALITY,
         items: vec![

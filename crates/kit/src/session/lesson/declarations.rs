@@ -339,23 +339,6 @@ impl Without {
     }
 }
 
-/// What the system can still do: see [`crate::session::Teaching::outlook`].
-#[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
-pub struct Outlook {
-    /// The node that it is most about, which gets its pin.
-    pub node: Option<NodeId>,
-    /// A whole sentence or two.
-    pub sentence: String,
-}
-
-impl Outlook {
-    /// A sentence about this node.
-    pub fn new(node: Option<NodeId>, sentence: String) -> Self {
-        Self { node, sentence }
-    }
-}
-
 /// A figure by which a system under load is judged: see [`crate::session::Teaching::gauges`].
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]

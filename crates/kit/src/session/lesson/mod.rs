@@ -5,6 +5,7 @@ pub(super) mod declarations;
 pub mod experiment;
 pub(super) mod logs;
 pub(super) mod node_facts;
+pub(super) mod outlook;
 pub(super) mod param_reader;
 pub(super) mod params;
 pub(super) mod playground;

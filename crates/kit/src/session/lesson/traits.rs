@@ -3,11 +3,12 @@
 
 use super::aftermath::Aftermath;
 use super::declarations::{
-    About, Backdrop, Breakage, Gauge, Handled, LieChoice, MarkKind, NodeView, Outlook, Place, Prediction,
-    ReadStatedTask, Refutation, Role, Story, StoryStep, Task, TaskCondition, Track, Without,
+    About, Backdrop, Breakage, Gauge, Handled, LieChoice, MarkKind, NodeView, Place, Prediction, ReadStatedTask,
+    Refutation, Role, Story, StoryStep, Task, TaskCondition, Track, Without,
 };
 use super::experiment::Experiment;
 use super::logs::Logs;
+use super::outlook::Outlook;
 use super::params::{Param, Params};
 use super::playground::{Playground, Promise};
 use super::recent_events::Seen;
@@ -436,6 +437,15 @@ pub trait Teaching: Lesson {
         let _ = (world, lang);
         None
     }
+
+    /// How long a node waits for an answer before it gives up or suspects a crash. `None` if nodes only ask again. The
+    /// account compares it with the time that answers take on slow links.
+    fn timeout(protocol: &Self::P) -> Option<Micros> {
+        let _ = protocol;
+        None
+    }
+    /// How many round trips must fit into the timeout, with room for chance, for a promise of progress to stand.
+    const ROUND_TRIPS: u64 = 2;
 
     /// Why the system has survived the learner's last fault, or what it waits for: "4 other acceptors promised, and 3 are
     /// enough." It ends the account of free play, and must be true of the present. It is not asked after a violation.

@@ -9,6 +9,7 @@ mod folding;
 pub(super) mod lines;
 mod observed;
 mod outcome;
+pub(super) mod poor_links;
 pub(super) mod reasons;
 pub(super) mod report;
 mod sentences;

@@ -1,7 +1,8 @@
 //! The closing sentences of the explanation: the lesson's conclusion, and the state of the latest client request.
 
 use super::act::Gesture;
-use super::sentences::fix_spacing;
+use super::poor_links::qualified_outlook;
+use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::history::{Operation, Outcome};
 use crate::session::run::any_run::AnyRun;
 use crate::session::world::trace::AnyEvent;
@@ -26,7 +27,13 @@ pub(super) fn conclusion(run: &AnyRun, fault: Gesture, lang: Lang) -> Option<Str
         .find(|record| matches!(record.what, AnyEvent::MessageEnd { lost: Some((_, LossReason::Dropped)), .. }));
     // The cause of a loss is the record that sent the message.
     let dropped_message = loss.and_then(|loss| loss.cause);
-    run.state.world.conclusion(trace, (first, record_count), dropped_message, lang).map(|words| fix_spacing(&words))
+    let words = run.state.world.conclusion(trace, (first, record_count), dropped_message, lang)?;
+    // A conclusion may end with the outlook, whose promise slow or lossy links can withdraw.
+    let before_outlook = run.state.world.outlook(lang).and_then(|it| words.strip_suffix(&it.sentence));
+    Some(fix_spacing(&match before_outlook {
+        Some(before) => before.to_owned() + &qualified_outlook(run, lang)?.sentence,
+        None => words + &Narrator { run, lang }.remark_on_links(),
+    }))
 }
 
 /// Describes one request. If any began at or after `step`, only those are considered. In order of preference, it is: a

@@ -7,6 +7,7 @@
 use super::act::{Gesture, acts};
 use super::counterfactual::Counterfactual;
 use super::outcome::{conclusion, latest_request};
+use super::poor_links::qualified_outlook;
 use super::sentences::{Narrator, fix_spacing};
 use super::title::flag;
 use crate::board::{Flag, FlagKind};
@@ -117,7 +118,7 @@ impl Narration {
                 all_acts().find(|act| act.first().is_fault()).and_then(|fault| conclusion(run, fault, lang));
             let has_outlook =
                 run.state.at.violations == 0 && all_acts().any(|act| !matches!(act.first(), Input::Request(..)));
-            after_fault.or_else(|| Some(fix_spacing(&run.state.world.outlook(lang).filter(|_| has_outlook)?.sentence)))
+            after_fault.or_else(|| Some(qualified_outlook(run, lang).filter(|_| has_outlook)?.sentence))
         };
         Report {
             step: act.step(),

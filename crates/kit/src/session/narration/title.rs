@@ -315,7 +315,7 @@ pub(super) fn flag(input: &Input, lang: Lang) -> &'static str {
     lang.pick(en, zh)
 }
 
-fn percent(ppm: u32) -> String {
+pub(super) fn percent(ppm: u32) -> String {
     decimal(f64::from(ppm) / 1e4, 1)
 }
 

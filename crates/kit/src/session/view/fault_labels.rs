@@ -4,7 +4,7 @@ use crate::scene::decimal;
 use crate::session::world::monitored::MonitoredWorld;
 use crate::session::world::world_view::Condition;
 use engine::i18n::{Lang, Text};
-use engine::sim::{Micros, Power, Writes};
+use engine::sim::{Latency, Micros, Power, Writes};
 
 static PAUSED: Text = Text::new("paused", "已暂停");
 static DISK_LIES: Text = Text::new("disk lies", "磁盘说谎");
@@ -42,6 +42,15 @@ pub(crate) fn fault_labels(slot: &Condition, now: Micros, world: &dyn MonitoredW
         signs.push(format!("{} {sign}{off}", CLOCK.get(lang)));
     }
     signs
+}
+
+/// How long a message takes on average.
+pub fn mean_latency(latency: Latency) -> Micros {
+    match latency {
+        Latency::Fixed(mean) | Latency::Normal(mean, _) => mean,
+        Latency::Uniform(low, high) => Micros(low.0.midpoint(high.0)),
+        Latency::Exponential(least, tail) => least + tail,
+    }
 }
 
 /// A span as short as it can be: `250 µs`, `20 ms`, `1.5 s`.

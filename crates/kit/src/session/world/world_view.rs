@@ -7,8 +7,9 @@ use super::trace::Trace;
 use crate::scene::{Chart, Fact, Glance, Lamp, LogRow, NodeKind, SceneSet, Site};
 use crate::session::api::views::PropertyView;
 use crate::session::lesson::aftermath::Aftermath;
-use crate::session::lesson::declarations::{Backdrop, Gauge, Handled, LieChoice, NodeView, Outlook, RequestChoice};
+use crate::session::lesson::declarations::{Backdrop, Gauge, Handled, LieChoice, NodeView, RequestChoice};
 use crate::session::lesson::logs::LogWords;
+use crate::session::lesson::outlook::Outlook;
 use crate::session::lesson::params::Params;
 use crate::session::lesson::playground::Promise;
 use crate::session::lesson::rows::{NoteRow, Rank};
@@ -79,6 +80,8 @@ pub(crate) trait WorldView {
     fn shortest_way(&self) -> Option<Micros>;
     fn is_background(&self, message: MessageId) -> bool;
     fn outlook(&self, lang: Lang) -> Option<Outlook>;
+    /// The timeout, and how many round trips must fit into it.
+    fn timeout(&self) -> Option<(Micros, u64)>;
     /// The lesson's conclusion from these records, given the record that sent a message which was dropped.
     fn conclusion(
         &self,
@@ -196,6 +199,10 @@ impl<L: Taught> WorldView for Typed<L> {
 
     fn outlook(&self, lang: Lang) -> Option<Outlook> {
         L::outlook(&self.world, lang)
+    }
+
+    fn timeout(&self) -> Option<(Micros, u64)> {
+        Some((L::timeout(self.world.protocol())?, L::ROUND_TRIPS))
     }
 
     fn conclusion(

@@ -1,0 +1,45 @@
+//! What a lesson says that its system can still do.
+
+use engine::sim::NodeId;
+
+/// What the system can still do: see [`crate::session::Teaching::outlook`].
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Outlook {
+    /// The node that it is most about, which gets its pin.
+    pub node: Option<NodeId>,
+    /// A whole sentence or two.
+    pub sentence: String,
+    /// What that says about new requests.
+    pub progress: Progress,
+}
+
+/// What an outlook says about new requests, if no further fault or repair happens. A test plays on to check it.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Progress {
+    /// If clients keep asking, some request succeeds. A lesson may ignore slow and lossy links here: the account
+    /// withdraws a promise that depends on one.
+    Promised,
+    /// None succeeds.
+    Denied,
+    /// It says neither.
+    Unstated,
+}
+
+impl Outlook {
+    /// A sentence about this node, which neither promises progress nor denies it.
+    pub fn new(node: Option<NodeId>, sentence: String) -> Self {
+        Self { node, sentence, progress: Progress::Unstated }
+    }
+
+    /// Declares that the sentence promises progress, if the condition holds.
+    pub fn promising_if(self, condition: bool) -> Self {
+        Self { progress: if condition { Progress::Promised } else { self.progress }, ..self }
+    }
+
+    /// Declares that the sentence denies progress, if the condition holds.
+    pub fn denying_if(self, condition: bool) -> Self {
+        Self { progress: if condition { Progress::Denied } else { self.progress }, ..self }
+    }
+}

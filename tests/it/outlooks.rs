@@ -1,0 +1,194 @@
+//! An outlook that promises progress must be kept, and one that denies it must hold. Each lesson gets random lasting
+//! faults. Then its clients send requests, and the history is judged without regard to the outlook.
+
+use kit::session::{Operation, Outcome, Params, Playable, Progress, Returned, mean_latency};
+use netsplit::i18n::Lang;
+use netsplit::lessons::{self, Entry};
+use netsplit::session::Session;
+use netsplit::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, Random};
+use testkit::seeds::seeds;
+
+const RUNS: u64 = 600;
+const RUNS_MIN: u64 = 40;
+/// A promise must be kept within this many rounds of requests, and a denial must hold for a third of them.
+const ROUNDS: u64 = 36;
+const STEPS_MAX: u32 = 20_000;
+
+/// What counts as progress in a lesson.
+struct Judge {
+    /// A request is sent if its words begin with one of these.
+    requests: &'static [&'static str],
+    /// A reply with one of these words is a failure.
+    failures: &'static [&'static str],
+    /// For a lesson that records no replies: whether the words of an event show progress.
+    event: Option<fn(&str) -> bool>,
+}
+
+/// `None` for a lesson whose outlooks state nothing about requests.
+fn judge(run: &dyn Session) -> Option<Judge> {
+    let by_event = |requests, event| Some(Judge { requests, failures: &[], event: Some(event) });
+    let (requests, failures): (&[&str], &[&str]) = match run.about().id {
+        "clock-sync" | "heartbeat" | "monitoring" | "self-healing" => return None,
+        "load-balancing" => return by_event(&["page", "order"], |it| it.starts_with('U') && it.ends_with(": success")),
+        "logs-and-clocks" => return by_event(&["pay"], |it| it.starts_with('B') && it.contains(" receives from B")),
+        "mapreduce" => return by_event(&[""], |it| it.starts_with('W') && it.contains(" receives from C")),
+        "redundancy" => return by_event(&["work"], |it| it.ends_with("receives from F: served")),
+        // A general that hears too little retreats, so an attack shows that the order got through.
+        "voting" if run.nodes()[0].1 == "G1" => return by_event(&["attack"], |it| it.contains("decides to attack")),
+        "checkpoint-rollback" | "transactions" => (&["move", "share"], &[]),
+        "consistency" => (&["write", "read"], &[]),
+        "consistent-hashing" | "quorum-replication" | "raft" => (&["put", "get"], &[]),
+        "design" => (&["order"], &[]),
+        "dns-failover" => (&["get www"], &["no "]),
+        "hdfs" => (&["put", "get"], &["no replica", "failed", "refused", "busy"]),
+        "locks" => (&["work"], &[]),
+        "retry" => (&[""], &["accepted", "last known", ";"]),
+        "tracing" => (&["order"], &["error"]),
+        "voting" => (&[""], &["no majority"]),
+        _ => (&[""], &[]),
+    };
+    Some(Judge { requests, failures, event: None })
+}
+
+impl Judge {
+    /// Has a random client send a request, and plays for `span`.
+    fn send(&self, run: &mut dyn Session, span: Micros, random: &mut Random) {
+        let mut choices = run.requests();
+        choices.retain(|it| {
+            let words = run.request_words(&it.request).unwrap_or_default();
+            self.requests.iter().any(|start| words.starts_with(start))
+        });
+        choices.retain(|it| run.check(&Input::Request(it.node, it.request.clone())).is_ok());
+        if let Some(choice) = choices.get(random.below(choices.len() as u64) as usize) {
+            run.inject(Input::Request(choice.node, choice.request.clone())).unwrap();
+        }
+        run.advance(run.status().now + span, STEPS_MAX);
+    }
+
+    fn first_success(
+        &self,
+        run: &mut dyn Session,
+        first_record: u32,
+        rounds: u64,
+        random: &mut Random,
+    ) -> Option<String> {
+        let span = round_span(run);
+        (0..rounds).find_map(|_| {
+            self.send(run, span, random);
+            self.success(run, first_record)
+        })
+    }
+
+    /// A success of a request that began with this record or later.
+    fn success(&self, run: &dyn Session, first_record: u32) -> Option<String> {
+        if let Some(shows_progress) = self.event {
+            let rows = run.events(None, (run.record_count() - first_record) as usize, None, &[], Lang::En);
+            return rows.into_iter().map(|row| row.words).find(|words| shows_progress(words));
+        }
+        let succeeded = |it: Operation| match it.outcome {
+            Outcome::Answered(reply)
+                if it.invoked.record.0 >= first_record && it.returned != Some(Returned::Failed) =>
+            {
+                self.failures.iter().all(|word| !reply.contains(word)).then(|| format!("{}: {reply}", it.request))
+            }
+            _ => None,
+        };
+        run.history(usize::MAX, Lang::En).into_iter().find_map(succeeded)
+    }
+}
+
+/// A crash, a pause, cuts, a slow node, or slow or lossy links. Delays range from a twentieth of `pace` to three times it.
+pub fn lasting_fault(run: &dyn Session, random: &mut Random) -> Vec<Input> {
+    let nodes = Vec::from_iter(run.nodes().into_iter().map(|(id, ..)| id));
+    let [one, other] = [(); 2].map(|()| nodes[random.below(nodes.len() as u64) as usize]);
+    let delay = Micros(run.pace().0 * [1, 3, 6, 12, 24, 60][random.below(6) as usize] / 20);
+    let loss = LinkChange::Loss([100_000, 300_000, 600_000, 900_000, 1_000_000][random.below(5) as usize]);
+    let latency = LinkChange::Latency(Latency::Fixed(delay));
+    let both_ways =
+        |change| [(one, other), (other, one)].map(|(from, to)| Input::Link(LinkTo::OneWay(from, to), change)).into();
+    match random.below(12) {
+        0 | 1 => vec![Input::node(one, NodeFault::Crash)],
+        2 => vec![Input::node(one, NodeFault::Pause)],
+        3 => vec![Input::Cut(one, other)],
+        4 => vec![Input::Cut(one, other), Input::Cut(other, one)],
+        5 => {
+            let (some, others): (Vec<NodeId>, _) = nodes.iter().partition(|_| random.below(2) == 0);
+            vec![Input::Partition(vec![some, others])]
+        }
+        6 | 7 => vec![Input::node(one, NodeFault::Slow(delay))],
+        8 => vec![Input::Link(LinkTo::All, latency)],
+        9 => vec![Input::Link(LinkTo::All, loss)],
+        10 => both_ways(latency),
+        _ => both_ways(loss),
+    }
+}
+
+/// The time for one round of requests: a pace, and some round trips over the slowest link.
+fn round_span(run: &dyn Session) -> Micros {
+    let delays = run.script().0.into_iter().filter_map(|entry| match entry.input {
+        Input::Link(_, LinkChange::Latency(latency)) => Some(mean_latency(latency)),
+        Input::Node(_, NodeFault::Slow(late)) => Some(late),
+        _ => None,
+    });
+    run.pace() + Micros(4 * delays.max().unwrap_or_default().0)
+}
+
+fn open(entry: &Entry, params: &Params, seed: u64) -> Box<dyn Session> {
+    let mut run = (entry.open)(params.clone(), seed).unwrap();
+    run.set_questions(false);
+    run.set_violation_stops(false);
+    run
+}
+
+/// Plays one run. Returns what its outlook stated, and a description of the run if that was untrue.
+fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
+    let (algorithms, random) = (entry.algorithms(), &mut Random::stream(seed, 0));
+    let mut run = open(entry, &algorithms[seed as usize % algorithms.len()], seed);
+    let (judge, pace) = (judge(&*run), run.pace());
+    run.advance(pace + pace, STEPS_MAX);
+    for _ in 0..=random.below(3) {
+        judge
+            .iter()
+            .filter(|_| !seed.is_multiple_of(4))
+            .for_each(|judge| judge.send(&mut *run, random.span(Micros(1), pace), random));
+        // Some are refused, such as a second crash of one node.
+        lasting_fault(&*run, random).into_iter().for_each(|input| _ = run.inject(input));
+    }
+    run.advance(run.status().now + Micros(pace.0 * random.below(3)), STEPS_MAX);
+    let outlook = run.outlook(Lang::En).expect("every lesson has an outlook");
+    let (mut first_record, link, span) = (run.record_count(), run.link().unwrap(), round_span(&*run));
+    let rounds = match outlook.progress {
+        Progress::Promised => ROUNDS,
+        Progress::Denied => ROUNDS / 3,
+        _ => return (outlook.progress, None),
+    };
+    let judge = judge.expect("a lesson that states progress needs a judge");
+    if judge.event.is_some() {
+        // An event does not say which request it serves, so the earlier ones get time to end.
+        run.advance(run.status().now + span, STEPS_MAX);
+        first_record = run.record_count();
+    }
+    let success = judge.first_success(&mut *run, first_record, rounds, random);
+    let is_true = success.is_some() == (outlook.progress == Progress::Promised);
+    let id = entry.about.id;
+    (outlook.progress, (!is_true).then(|| format!("{id} {seed}: “{}”, but {success:?}: {link}", outlook.sentence)))
+}
+
+#[test]
+fn every_promise_of_progress_is_kept_and_every_denial_holds() {
+    let mut untrue = Vec::new();
+    for entry in lessons::all() {
+        let results = Vec::from_iter((0..seeds(RUNS).max(RUNS_MIN)).map(|seed| play(entry, seed)));
+        let has_statement = results.iter().any(|(progress, _)| *progress != Progress::Unstated);
+        // A judge that never sees success would accept every denial.
+        let sees_success = |params: &Params| {
+            let (mut run, random) = (open(entry, params, 1), &mut Random::stream(1, 0));
+            judge(&*run).is_some_and(|judge| judge.first_success(&mut *run, 0, ROUNDS, random).is_some())
+        };
+        if has_statement != entry.algorithms().iter().any(sees_success) {
+            untrue.push(format!("{} has a judge without statements, or the reverse", entry.about.id));
+        }
+        untrue.extend(results.into_iter().filter_map(|(_, untrue)| untrue));
+    }
+    assert!(untrue.is_empty(), "{}", untrue.join("\n"));
+}
