@@ -54,5 +54,6 @@ pub(super) fn json(session: &dyn Session) -> Value {
         json!({ "title": chapter.title, "at_us": chapter.at.0, "lines": Vec::from_iter(chapter.lines.iter().map(line)) })
     });
     let comparison = Vec::from_iter(report.gauges.iter().chain(&report.ending));
-    json!({ "chapters": Vec::from_iter(chapters), "comparison": comparison, "now": report.conclusion })
+    let credited = Vec::from_iter(report.credited.iter().map(|record| record.0));
+    json!({ "chapters": Vec::from_iter(chapters), "comparison": comparison, "now": report.conclusion, "now_events": credited })
 }

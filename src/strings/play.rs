@@ -40,6 +40,7 @@ tables! {
     show_earlier: "Show earlier acts", "查看更早的操作";
     every_event: "Show every step", "查看每一步";
     only_summary: "Show only the summary", "只看要点";
+    go_to_cause: "Go to the moment of this cause", "回到这个原因发生的那一刻";
     go_to: "Go to this moment", "回到这一刻";
     idle: "Nothing more happens by itself. Send a request, break something, or repair a fault.", "现在不会自行发生任何事。请发一个请求、制造故障，或修复故障。";
     still_true: "Still true:", "仍然成立：";

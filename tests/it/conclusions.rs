@@ -35,6 +35,7 @@ fn retry() {
         ("request C1 pay 5", "receipt", 2_000, "the key kept the service from charging twice"),
         ("partition S | B,L,C1; request C1 pay 5", "", 5_000, "until the service answers"),
         ("heal all", "", 5_000, "charged, because the backup kept it"),
+        ("cut S>C1; request C1 pay 5", "", 3_000, "Attempt 1 was charged, but no receipt came in time. The key made the backup's copy harmless"),
         ("partition C1 | S,B,L; request C1 pay 5", "", 20_000, "The request failed"),
         ("heal all; request C1 pay 5", "", 500, "the client's breaker is open"),
     ]);
@@ -95,6 +96,7 @@ fn raft() {
 fn consistent_hashing() {
     assert_concludes("consistent-hashing", &[
         ("crash S3", "", 6_000, "waits until S3 is back"),
+        ("request C1 put k2 7", "is written", 2_000, "k2 was written twice with the same value, because"),
         ("", "ping", 2_000, "pings in a row"),
         ("partition S3 | S1,S2,S4,S5,R1,C1", "", 6_000, "waits until S3 is back"),
         ("heal all", "", 3_000, "It has joined again, and its keys have moved back. 6 of 6 stored keys can be read"),

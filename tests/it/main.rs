@@ -42,6 +42,7 @@ mod predictions_on_faults;
 mod predictions_on_replicas;
 mod prose;
 mod published;
+mod reasons;
 #[rustfmt::skip]
 mod released;
 mod released_playgrounds;

@@ -4,23 +4,26 @@
 //! The keeper's disk has the current ring (`view`), and during a change the next one (`pending`). A change is committed
 //! once its new replicas have fetched their keys. Each helper returns `None` if its sentence does not apply.
 
-use crate::Ch;
 use crate::outlook::{has, outlook, talk};
-use crate::protocol::{Key, Message, Node, Note};
+use crate::protocol::{Key, Message, Node, Note, Reply};
+use crate::{Ch, HashingLesson};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, What, World};
-use kit::session::Aftermath;
+use kit::session::{Aftermath, Conclusion, Picture};
 
-pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> String {
+pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> Conclusion {
     let world = aftermath.world;
     match (blocked_change(world, lang), blocked_client(world, lang)) {
-        (Some(change), Some(queue)) => change + lang.pick(" ", "") + &queue,
-        (Some(words), None) | (None, Some(words)) => words,
+        (Some(change), Some(queue)) => Conclusion::from(change).then(&queue, lang),
+        (Some(words), None) | (None, Some(words)) => words.into(),
         (None, None) => {
-            let reason = delayed_change(aftermath, lang)
-                .or_else(|| membership(aftermath, lang))
-                .or_else(|| after_drop(aftermath, lang));
-            reason.map_or_else(String::new, |reason| reason + lang.pick(" ", "")) + &outlook(world, lang).sentence
+            let of_ring = delayed_change(aftermath, lang).or_else(|| membership(aftermath, lang));
+            let reason = of_ring.map(Conclusion::from).or_else(|| written_twice(aftermath, lang));
+            let outlook = outlook(world, lang).sentence;
+            match reason.or_else(|| Some(after_drop(aftermath, lang)?.into())) {
+                Some(reason) => reason.then(&outlook, lang),
+                None => outlook.into(),
+            }
         }
     }
 }
@@ -125,6 +128,34 @@ fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
         }
         _ => return None,
     })
+}
+
+/// Says that a write whose answer was dropped has been sent again, and so has got a second version.
+fn written_twice(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<Conclusion> {
+    let (_, _, Message::Done(_, answer) | Message::Answer(_, answer)) = aftermath.dropped? else { return None };
+    let Reply::Written(key, first) = *answer else { return None };
+    let (world, mut repeat) = (aftermath.world, None);
+    // With further clients or a further request, a later write of the key may be another one.
+    let records = aftermath.records.iter().take_while(|it| !matches!(it.what, What::Invoked { .. }));
+    for record in records.filter(|_| world.protocol().client_ids().count() == 1) {
+        let What::Sent { from, payload, .. } = &record.what else { continue };
+        match **payload {
+            Message::Ask(..) => repeat = repeat.or(Some((record.id, *from))),
+            Message::Write { key: written, .. } if written == key => repeat = repeat.or(Some((record.id, *from))),
+            Message::Done(_, Reply::Written(written, second)) if written == key && second.counter > first.counter => {
+                let (repeat, sender) = repeat?;
+                let sentence = say!(
+                    lang,
+                    "{key} was written twice with the same value, because {} got no answer and sent the write again.",
+                    "{key} 被写入了两次，值相同，因为 {} 没有收到答复，重发了这次写入。",
+                    HashingLesson::name(world, sender)
+                );
+                return Some(Conclusion::new(sentence, &[repeat, record.id]));
+            }
+            _ => {}
+        }
+    }
+    None
 }
 
 /// The rule that makes up for a dropped message.

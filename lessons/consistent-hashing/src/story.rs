@@ -23,7 +23,7 @@ use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Outcome;
 use kit::session::story::Pins;
-use kit::session::{Aftermath, Lesson, Outlook, Params, Prediction, Seen, Teaching};
+use kit::session::{Aftermath, Conclusion, Lesson, Outlook, Params, Prediction, Seen, Teaching};
 use kit::{Question, ask, noted};
 
 type Script = kit::session::story::Script<Ch>;
@@ -36,7 +36,7 @@ impl Teaching for HashingLesson {
     kit::teaching!([idea, system, virtual_nodes], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
-    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
         Some(crate::conclusion::conclusion(aftermath, lang))
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {

@@ -1,6 +1,7 @@
 //! The lesson on a message log like Kafka's: what "saved" means, and how a record takes effect once.
 
 mod cluster;
+mod conclusion;
 mod experiment;
 mod properties;
 // Public only for this lesson's tests.

@@ -14,7 +14,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Power};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Teaching};
 use kit::{YES, ask, can_talk, is_awake, is_down, noted};
 
 type Script = kit::session::story::Script<MessageLog>;
@@ -25,6 +25,11 @@ impl Teaching for This {
     kit::teaching!([acks, in_sync, epochs, offsets], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
+        Some(
+            crate::conclusion::conclusion(aftermath, lang)?.then(&Self::outlook(aftermath.world, lang)?.sentence, lang),
+        )
+    }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.timeout)
     }

@@ -11,7 +11,7 @@ use crate::view::{name, value_words};
 use engine::i18n::{Lang, say};
 use engine::protocols::variants::Variants;
 use engine::sim::{NodeId, World};
-use kit::session::Aftermath;
+use kit::session::{Aftermath, Conclusion};
 use kit::{can_talk, is_awake};
 
 /// The state of a proposer that is still trying.
@@ -21,29 +21,33 @@ struct Attempt {
     reaches_quorum: bool,
 }
 
-pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> String {
+pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> Conclusion {
     let world = aftermath.world;
     let choice = chosen(world).map(|vote| why_chosen(aftermath, vote, lang));
     match (world.protocol().mode, choice, best_attempt(world, lang)) {
-        (Mode::Multi, ..) | (_, None, None) => outlook(world, lang).sentence,
-        (_, Some(choice), Some(Attempt { sentence, reaches_quorum: false })) => choice + " " + &sentence,
-        (_, Some(choice), _) => {
-            already_chosen(aftermath, lang).or_else(|| after_retry(aftermath, lang)).unwrap_or(choice)
+        (Mode::Multi, ..) | (_, None, None) => outlook(world, lang).sentence.into(),
+        (_, Some(choice), Some(Attempt { sentence, reaches_quorum: false })) => {
+            Conclusion::from(choice).then(&sentence, lang)
         }
-        (_, None, Some(Attempt { sentence, .. })) => sentence,
+        (_, Some(choice), _) => {
+            already_chosen(aftermath, lang).or_else(|| after_retry(aftermath, lang)).unwrap_or(choice.into())
+        }
+        (_, None, Some(Attempt { sentence, .. })) => sentence.into(),
     }
 }
 
 /// Explains that a rival's earlier ballot had chosen the value, so a later ballot had to adopt it. `None` if that
 /// did not happen.
-fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
+fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<Conclusion> {
     let (paxos, last_chosen) = (aftermath.world.protocol(), chosen(aftermath.world)?);
     // Replay the votes to find the first that won a quorum.
     let (mut votes, mut first_chosen) = (Vec::new(), None);
-    for (id, note) in aftermath.notes() {
+    let mut last_vote = None;
+    for (record, id, note) in aftermath.noted() {
         match *note {
             Note::Accepted { vote, .. } if first_chosen.is_none() && !votes.contains(&(id, vote)) => {
                 votes.push((id, vote));
+                last_vote = Some(record);
                 let voters = count_acceptors(paxos, &|acceptor| votes.contains(&(acceptor, vote)));
                 first_chosen = (voters >= votes_needed(paxos)).then_some(vote);
             }
@@ -55,11 +59,12 @@ fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
                 let winner = name(paxos, NodeId(won.proposer.checked_sub(1)?));
                 let (who, value) = (name(paxos, id), value_words(last_chosen.decree, lang));
                 let need = votes_needed(paxos);
-                return Some(say!(
+                let sentence = say!(
                     lang,
                     "{winner}'s ballot {won} had already chosen {value}, since {need} votes are enough. {who} therefore had to adopt it in ballot {ballot}.",
                     "{winner} 的提案 {won} 已经选定了{value}（{need} 票就够），所以 {who} 的提案 {ballot} 只能沿用这个值。"
-                ));
+                );
+                return Some(Conclusion::new(sentence, &[last_vote?, record]));
             }
             _ => {}
         }
@@ -68,10 +73,10 @@ fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
 }
 
 /// Explains why the winning proposer had to give up an earlier ballot. `None` if it gave up none.
-fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
+fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<Conclusion> {
     let (world, paxos, vote) = (aftermath.world, aftermath.world.protocol(), chosen(aftermath.world)?);
     let (mut first_failure, mut source) = (None, "");
-    for (id, note) in aftermath.notes() {
+    for (record, id, note) in aftermath.noted() {
         let (ballot, why) = match *note {
             Note::TimedOut { ballot } => (ballot, lang.pick("too few answered in time", "没能及时收到足够的答复")),
             Note::Preempted { ballot, .. } => (ballot, lang.pick("it met a higher one", "遇到更高的编号")),
@@ -82,19 +87,20 @@ fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<String> {
             _ => continue,
         };
         if ballot.proposer == vote.ballot.proposer && ballot < vote.ballot {
-            first_failure = first_failure.or(Some((id, ballot, why)));
+            first_failure = first_failure.or(Some((record, id, ballot, why)));
         }
     }
-    let (id, first, why) = first_failure?;
+    let (failure, id, first, why) = first_failure?;
     let (who, value, later) = (name(paxos, id), value_words(vote.decree, lang), vote.ballot);
     let count =
         count_acceptors(paxos, &|id: NodeId| world.slots()[id.index()].disk.votes.get(&FIRST_INSTANCE) == Some(&vote));
     let all = paxos.acceptors().count();
-    Some(say!(
+    let sentence = say!(
         lang,
         "{who} gave up ballot {first} because {why}. Its ballot {later} followed: {count} of {all} acceptors voted for {value}{source}.",
         "{who} 因{why}而放弃了提案 {first}。随后它发起提案 {later}：{all} 个接受者中有 {count} 个接受了{value}{source}。"
-    ))
+    );
+    Some(Conclusion::new(sentence, &[failure]))
 }
 
 /// Explains the choice by the first reason that applies: enough promises despite a dropped message, a rival that

@@ -15,7 +15,7 @@ use engine::sim::{Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Played;
-use kit::session::{Aftermath, Outlook, Seen, SeenMessage, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Seen, SeenMessage, Teaching};
 use kit::{find_in_notes, noted, register};
 
 type Script = kit::session::story::Script<Paxos>;
@@ -30,7 +30,7 @@ impl Teaching for PaxosLesson {
     const SAFE_TASKS: &'static [&'static str] = &["overruled"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
-    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
         Some(crate::conclusion::conclusion(aftermath, lang))
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {

@@ -12,7 +12,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Lie, Micros, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Seen, Teaching};
 use kit::{ask, count_reachable, find_in_notes, is_awake};
 
 type Script = kit::session::story::Script<Pbft>;
@@ -22,6 +22,12 @@ impl Teaching for This {
     kit::teaching!([two_proposals, why_commit, why_four], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
+        Some(
+            crate::conclusion::view_change(aftermath, lang)?
+                .then(&Self::outlook(aftermath.world, lang)?.sentence, lang),
+        )
+    }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.timeout)
     }

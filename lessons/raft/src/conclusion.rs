@@ -11,18 +11,18 @@ use crate::protocol::{Message, Note, Raft, Reply};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
 use engine::protocols::variants::Variants;
-use engine::sim::{Input, NodeId, What};
-use kit::session::Aftermath;
+use engine::sim::{Input, NodeId, RecordId, What};
+use kit::session::{Aftermath, Conclusion};
 
 /// Picks the first explanation that applies: a replaced log entry, a harmless dropped message, an election forced by a
 /// returning server, or an ordinary election. Without a working leader, or if none applies, it falls back on the
 /// outlook, which describes only the present state.
-pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
+pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> Conclusion {
     let (world, raft) = (aftermath.world, aftermath.world.protocol());
     let serves =
         |(id, reach): &(NodeId, Reach)| reach.is_majority() && raft.client_ids().any(|it| can_talk(world, *id, it));
     let Some((leader, Reach { reached, all })) = best_connected(world, &|id| leads(world, id)).filter(serves) else {
-        return outlook(world, lang).sentence;
+        return outlook(world, lang).sentence.into();
     };
     let majority = all / 2 + 1;
     if let Some(sentence) = explain_replaced_entry(aftermath, leader, lang)
@@ -30,9 +30,23 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> String {
     {
         return sentence;
     }
-    if !aftermath.notes().any(|(_, note)| matches!(note, Note::BecameLeader { .. })) {
-        return outlook(world, lang).sentence;
-    }
+    let Some(won) = victory(aftermath, leader).filter(|won| *won >= aftermath.records[0].id) else {
+        return outlook(world, lang).sentence.into();
+    };
+    Conclusion::new(explain_election(aftermath, leader, Reach { reached, all }, lang), &[won])
+}
+
+/// The record in which the leader won its present term.
+fn victory(aftermath: &Aftermath<Raft>, leader: NodeId) -> Option<RecordId> {
+    let won = Note::BecameLeader { term: aftermath.world.slot(leader)?.disk.current_term };
+    let record =
+        aftermath.all().rfind(|it| matches!(&it.what, What::Noted { node, note } if (*node, note) == (leader, &won)));
+    Some(record?.id)
+}
+
+/// Why there has been an election since the fault.
+fn explain_election(aftermath: &Aftermath<Raft>, leader: NodeId, Reach { reached, all }: Reach, lang: Lang) -> String {
+    let (world, raft, majority) = (aftermath.world, aftermath.world.protocol(), all / 2 + 1);
     if let Some(id) = disrupter(aftermath) {
         return say!(
             lang,
@@ -96,38 +110,45 @@ fn explain_repeated_request(aftermath: &Aftermath<Raft>, leader: NodeId, lang: L
 }
 
 /// Why a server has deleted an entry, and what has become of the write in it.
-fn explain_replaced_entry(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
+fn explain_replaced_entry(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<Conclusion> {
     let world = aftermath.world;
     // A broken rule or a lost disk can undo a committed entry too.
     if world.protocol().variants != Variants::NONE || world.last_data_loss().is_some() {
         return None;
     }
     let mut sentence = None;
-    for (id, note) in aftermath.notes() {
+    for (deletion, id, note) in aftermath.noted() {
         let Note::Truncated { from } = *note else { continue };
         // A later leader may bring the deleted entry back (figure 8).
         if world.slot(id)?.disk.log.term_at(from) != world.slot(leader)?.disk.log.term_at(from) {
             continue;
         }
-        if let Some(client) = resender(aftermath, id, from, leader) {
+        if let Some((client, retry)) = resender(aftermath, id, from, leader) {
             let client = client_number(world.protocol(), client);
-            return Some(say!(
-                lang,
-                "S{id}'s copy of the write was never committed, which takes a majority, so a new leader replaced it. The write took effect because C{client} sent it again.",
-                "S{id} 保存的那条写入从未提交（提交需要多数派），所以被新领导者覆盖了。写入最终生效，是因为 C{client} 重发了请求。"
+            return Some(Conclusion::new(
+                say!(
+                    lang,
+                    "S{id}'s copy of the write was never committed, which takes a majority, so a new leader replaced it. The write took effect because C{client} sent it again.",
+                    "S{id} 保存的那条写入从未提交（提交需要多数派），所以被新领导者覆盖了。写入最终生效，是因为 C{client} 重发了请求。"
+                ),
+                &[retry, deletion],
             ));
         }
-        sentence = Some(say!(
-            lang,
-            "S{id}'s entry {from} was never committed, so it was replaced by the one that the leader, S{leader}, has there.",
-            "S{id} 的条目 {from} 从未提交，所以被替换成了领导者 S{leader} 在该位置的条目。"
+        sentence = Some(Conclusion::new(
+            say!(
+                lang,
+                "S{id}'s entry {from} was never committed, so it was replaced by the one that the leader, S{leader}, has there.",
+                "S{id} 的条目 {from} 从未提交，所以被替换成了领导者 S{leader} 在该位置的条目。"
+            ),
+            &[deletion],
         ));
     }
     sentence
 }
 
-/// The client whose write an `old` leader had at this index, if it succeeded only as a newer entry, after a retry.
-fn resender(aftermath: &Aftermath<Raft>, old: NodeId, index: u64, leader: NodeId) -> Option<NodeId> {
+/// The client whose write an `old` leader had at this index, if it succeeded only as a newer entry, and its
+/// last retry.
+fn resender(aftermath: &Aftermath<Raft>, old: NodeId, index: u64, leader: NodeId) -> Option<(NodeId, RecordId)> {
     let mut records = aftermath.records.iter();
     // The entry is gone from the log, but the messages that carried it still tell what it was.
     let lost = records.find_map(|record| {
@@ -136,7 +157,7 @@ fn resender(aftermath: &Aftermath<Raft>, old: NodeId, index: u64, leader: NodeId
         let offset = index.checked_sub(append.prev_log_index + 1)?;
         append.entries.get(offset as usize).filter(|_| *from == old)
     })?;
-    let (request, mut is_resent) = ((lost.client, lost.sequence), false);
+    let (request, mut retry) = ((lost.client, lost.sequence), None);
     let log = &aftermath.world.slot(leader)?.disk.log;
     let kept = log.entries().iter().find(|it| (it.client, it.sequence) == request)?;
     // In the records after that message, a retry must come before the client's answer.
@@ -145,11 +166,9 @@ fn resender(aftermath: &Aftermath<Raft>, old: NodeId, index: u64, leader: NodeId
             What::Noted {
                 node,
                 note: Note::ClientRetried { sequence, .. } | Note::ClientRedirected { sequence, .. },
-            } => {
-                is_resent |= (*node, *sequence) == request;
-            }
+            } if (*node, *sequence) == request => retry = Some(record.id),
             What::Replied { node, op, reply: Some(Reply::Written) } if (*node, *op) == request => {
-                return (is_resent && kept.term > lost.term).then_some(*node);
+                return (kept.term > lost.term).then_some((*node, retry?));
             }
             _ => {}
         }
@@ -203,22 +222,27 @@ fn explain_dropped_message(
     leader: NodeId,
     (majority, all): (usize, usize),
     lang: Lang,
-) -> Option<String> {
+) -> Option<Conclusion> {
     let (from, to, message) = aftermath.dropped?;
     let has_new_election = aftermath.notes().any(|(_, note)| matches!(note, Note::BecameCandidate { .. }));
     if has_new_election {
         return None;
     }
     let mut records = aftermath.records.iter();
-    let has_heard = records.any(|it| matches!(it.what, What::Delivered { from: a, to: b, .. } if (a, b) == (from, to)));
-    Some(match message {
-        Message::AppendEntries(append) if from == leader && append.entries.is_empty() => match has_heard {
-            true => say!(
-                lang,
-                "S{leader} still leads, because its next message reached S{to} before S{to} timed out.",
-                "S{leader} 仍是领导者，因为它的下一条消息在 S{to} 超时之前就送到了。"
-            ),
-            false => say!(
+    let next = records.find(|it| matches!(it.what, What::Delivered { from: a, to: b, .. } if (a, b) == (from, to)));
+    let mut credited = None;
+    let sentence = match message {
+        Message::AppendEntries(append) if from == leader && append.entries.is_empty() => match next {
+            Some(next) => {
+                credited = Some(next.id);
+                say!(
+                    lang,
+                    "S{leader} still leads, because its next message reached S{to} before S{to} timed out.",
+                    "S{leader} 仍是领导者，因为它的下一条消息在 S{to} 超时之前就送到了。"
+                )
+            }
+            None if !can_talk(aftermath.world, leader, to) => return None,
+            None => say!(
                 lang,
                 "S{to} waits for the next heartbeat. It calls an election only if it times out first.",
                 "S{to} 在等下一次心跳。只有先超时，它才会发起选举。"
@@ -229,16 +253,20 @@ fn explain_dropped_message(
             "S{leader} needs only {majority} of {all} servers to commit, and asks each again with every heartbeat.",
             "S{leader} 提交只需 {all} 台中的 {majority} 台，而且每次心跳都会再问一遍。"
         ),
-        Message::RequestVote(_) | Message::RequestVoteReply(_) => say!(
-            lang,
-            "S{leader} has won without that message, because {majority} of {all} votes are enough.",
-            "没有那条消息，S{leader} 也当选了，因为 {all} 票中有 {majority} 票就够。"
-        ),
+        Message::RequestVote(_) | Message::RequestVoteReply(_) if from == leader || to == leader => {
+            credited = Some(victory(aftermath, leader)?);
+            say!(
+                lang,
+                "S{leader} has won without that message, because {majority} of {all} votes are enough.",
+                "没有那条消息，S{leader} 也当选了，因为 {all} 票中有 {majority} 票就够。"
+            )
+        }
         Message::ClientRequest { .. } | Message::ClientReply { .. } | Message::Redirect { .. } => say!(
             lang,
             "S{leader} still leads, and a client that gets no answer asks again after its timeout.",
             "S{leader} 仍是领导者；客户端得不到答复，超时后就会重发。"
         ),
         _ => return None,
-    })
+    };
+    Some(Conclusion::new(sentence, credited.as_slice()))
 }

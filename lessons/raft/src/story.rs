@@ -17,7 +17,7 @@ use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId, World};
 use kit::register;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Outlook, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Teaching};
 
 type Script = kit::session::story::Script<Raft>;
 type Card = kit::session::story::Card<Raft>;
@@ -27,7 +27,7 @@ impl Teaching for RaftLesson {
     const SAFE_TASKS: &'static [&'static str] = &["lost-entry"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
-    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
         Some(crate::conclusion::conclusion(aftermath, lang))
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {

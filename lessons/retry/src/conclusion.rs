@@ -1,84 +1,186 @@
 //! Why a request has survived a fault, or what it waits for.
 
 use crate::outlook::{outlook, runs};
-use crate::protocol::{BACKUP, FIRST_CLIENT, Note, Reply, Retry};
+use crate::protocol::{BACKUP, FIRST_CLIENT, Message, Note, Reply, Retry};
 use crate::view::is_open;
-use engine::i18n::Lang;
-use engine::sim::What;
-use kit::session::Aftermath;
+use engine::i18n::{Lang, say};
+use engine::sim::{RecordId, What};
+use kit::session::{Aftermath, Conclusion};
 
-/// The last sentence of the explanation of a fault: what became of the affected request if there is one client, and
-/// otherwise what the system can still do.
-pub fn conclusion(aftermath: &Aftermath<Retry>, lang: Lang) -> String {
-    let sentence = request_outcome(aftermath, lang).filter(|_| aftermath.world.protocol().clients == 1);
-    sentence.map_or_else(|| outlook(aftermath.world, lang).sentence, str::to_owned)
+/// What became of the affected request if there is one client, and otherwise what the system can still do.
+pub fn conclusion(aftermath: &Aftermath<Retry>, lang: Lang) -> Conclusion {
+    let outcome = (aftermath.world.protocol().clients == 1).then(|| request_outcome(aftermath, lang)).flatten();
+    outcome.unwrap_or_else(|| outlook(aftermath.world, lang).sentence.into())
 }
 
-/// What has become of the only client's latest request that needed a retry or failed. The present state comes first;
-/// otherwise the records since the fault are read in order, and a later outcome replaces an earlier one.
-/// `None` if there is nothing to report.
-fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<&'static str> {
+/// Whose call the service has carried out.
+#[derive(Copy, Clone, PartialEq)]
+enum Caller {
+    Attempt(u32),
+    Backup,
+}
+
+/// What the service has done with the calls of one request.
+#[derive(Default)]
+struct Payment {
+    /// Whether the request began among the records, so that none of its calls is missed.
+    is_whole: bool,
+    has_retried: bool,
+    charge: Option<(RecordId, Caller)>,
+    /// The last call that the service recognised by its key.
+    repeat: Option<(RecordId, Caller)>,
+}
+
+impl Payment {
+    /// Of the latest request with this number. A client that has lost its disk uses numbers again.
+    fn of(aftermath: &Aftermath<Retry>, sequence: u64) -> Self {
+        let (mut payment, mut records) = (Self::default(), aftermath.all().peekable());
+        while let Some(record) = records.next() {
+            // The service answers right after its note.
+            let call = records.peek().and_then(|next| match &next.what {
+                What::Sent { to: BACKUP, .. } => Some((record.id, Caller::Backup)),
+                What::Sent { payload, .. } => match **payload {
+                    Message::Answer { attempt, .. } => Some((record.id, Caller::Attempt(attempt))),
+                    _ => None,
+                },
+                _ => None,
+            });
+            match record.what {
+                What::Invoked { op, .. } if op == sequence => payment = Self { is_whole: true, ..Self::default() },
+                What::Noted { note: Note::WillRetry { sequence: it, .. }, .. } if it == sequence => {
+                    payment.has_retried = true
+                }
+                What::Noted { note: Note::Charged { id, .. }, .. } if id.sequence == sequence => payment.charge = call,
+                What::Noted { note: Note::KnownKey { id }, .. } if id.sequence == sequence => payment.repeat = call,
+                _ => {}
+            }
+        }
+        payment
+    }
+
+    /// Why a payment that the service has confirmed came about. `None` if nothing went wrong with it.
+    fn success(&self, lang: Lang) -> Option<Conclusion> {
+        let Some((charge, caller)) = self.charge else {
+            let (repeat, _) = self.repeat.filter(|_| self.is_whole)?;
+            let sentence = say!(
+                lang,
+                "This payment was never charged. The client used an old key again, so the service took it for an earlier payment.",
+                "这笔付款根本没有扣款。客户端重用了旧的幂等键，所以服务把它当成了之前的一笔付款。"
+            );
+            return Some(Conclusion::new(sentence, &[repeat]));
+        };
+        let sentence = match (caller, self.repeat.map(|(_, caller)| caller)) {
+            (Caller::Backup, _) => say!(
+                lang,
+                "The affected payment is charged, because the backup kept it until the service answered.",
+                "受影响的那笔付款已完成，因为备用节点一直保存着它，直到服务答复。"
+            ),
+            (Caller::Attempt(attempt), Some(Caller::Backup)) => say!(
+                lang,
+                "Attempt {attempt} was charged, but no receipt came in time. The key made the backup's copy harmless.",
+                "第 {attempt} 次尝试已经扣款，但收据没有及时送到。幂等键使备用节点转交的那一份没有再扣款。"
+            ),
+            (Caller::Attempt(attempt), Some(_)) => say!(
+                lang,
+                "Attempt {attempt} was charged. The payment arrived again, and the key kept the service from charging twice.",
+                "第 {attempt} 次尝试已经扣款。这笔付款再次送达，幂等键使服务没有重复扣款。"
+            ),
+            (Caller::Attempt(1), None) if self.has_retried => say!(
+                lang,
+                "Attempt 1 was charged, and its receipt came after the timeout.",
+                "第 1 次尝试已经扣款，它的收据在超时之后才送到。"
+            ),
+            (Caller::Attempt(1), None) => return None,
+            (Caller::Attempt(_), None) => say!(
+                lang,
+                "The affected payment succeeded, because the client asked again.",
+                "受影响的那笔付款成功了，因为客户端重发了请求。"
+            ),
+        };
+        Some(Conclusion::new(
+            sentence,
+            &Vec::from_iter([charge].into_iter().chain(self.repeat.map(|(record, _)| record))),
+        ))
+    }
+
+    /// Says that an attempt was charged although the client has no receipt, if so.
+    fn unnoticed_charge(&self, lang: Lang) -> Option<Conclusion> {
+        let (charge, Caller::Attempt(attempt)) = self.charge? else { return None };
+        let sentence = say!(
+            lang,
+            "Attempt {attempt} was charged, but no receipt came in time.",
+            "第 {attempt} 次尝试已经扣款，但收据没有及时送到。"
+        );
+        Some(Conclusion::new(sentence, &[charge]))
+    }
+}
+
+/// What has become of the only client's latest request that needed a retry or failed. The present state comes first.
+fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<Conclusion> {
     let world = aftermath.world;
-    if runs(world, BACKUP) && !world.slot(BACKUP)?.disk.kept.is_empty() {
-        return Some(lang.pick(
+    if let Some(kept) = world.slot(BACKUP)?.disk.kept.first().filter(|_| runs(world, BACKUP)) {
+        let holds = lang.pick(
             "The backup holds the payment, and keeps sending it until the service answers.",
             "备用节点保存着这笔付款，会不断转交，直到服务答复。",
-        ));
+        );
+        let charge = Payment::of(aftermath, kept.id.sequence).unnoticed_charge(lang);
+        return Some(charge.map_or_else(|| holds.to_owned().into(), |charge| charge.then(holds, lang)));
     }
     let client = world.node(FIRST_CLIENT)?.client()?;
     if is_open(client) {
-        return Some(lang.pick(
-            "Too many of its latest calls failed, so the client's breaker is open. It tries again after a pause.",
-            "最近的调用失败太多，所以客户端的断路器断开了，要等一段时间才会再试。",
-        ));
-    }
-    // Since the last reply to the user: whether the client has retried, and the service has recognised a duplicate.
-    let (mut has_retried, mut was_key_known) = (false, false);
-    let mut previous_failed = false;
-    let mut sentence = None;
-    for record in &aftermath.records {
-        match &record.what {
-            What::Noted { note: Note::WillRetry { .. }, .. } => {
-                has_retried = true;
-                // A newer request is in trouble, so the earlier outcome no longer matters.
-                sentence = None;
-            }
-            What::Noted { note: Note::KnownKey { .. }, .. } => was_key_known = true,
-            What::Noted { note: Note::Settled { .. }, .. } => {
-                sentence = Some(lang.pick(
-                    "The affected payment is charged, because the backup kept it until the service answered.",
-                    "受影响的那笔付款已完成，因为备用节点一直保存着它，直到服务答复。",
-                ));
-            }
-            What::Replied { reply, .. } => {
-                sentence = match reply {
-                    Some(Reply::Paid { .. }) if has_retried && was_key_known => Some(lang.pick(
-                        "The client asked again, and the key kept the service from charging twice.",
-                        "客户端重发了请求，幂等键使服务没有重复扣款。",
-                    )),
-                    Some(Reply::Paid { .. }) if has_retried => Some(lang.pick(
-                        "The affected payment succeeded, because the client asked again.",
-                        "受影响的那笔付款成功了，因为客户端重发了请求。",
-                    )),
-                    // A success at the first attempt keeps the earlier sentence, unless that reports a failure.
-                    Some(Reply::Paid { .. }) => sentence.filter(|_| !previous_failed),
-                    Some(Reply::Failed { .. }) => Some(lang.pick(
-                        "The request failed, because no attempt succeeded in time. It is not sent again.",
-                        "请求失败了，因为没有一次尝试及时成功。它不会再被重发。",
-                    )),
-                    _ => None,
-                };
-                (has_retried, was_key_known) = (false, false);
-                previous_failed = matches!(reply, Some(Reply::Failed { .. }));
-            }
-            _ => {}
-        }
+        return Some(
+            say!(
+                lang,
+                "Too many of its latest calls failed, so the client's breaker is open. It tries again after a pause.",
+                "最近的调用失败太多，所以客户端的断路器断开了，要等一段时间才会再试。"
+            )
+            .into(),
+        );
     }
     let awaits_lost_message = !client.ops.is_empty() && aftermath.dropped.is_some();
-    sentence.or(awaits_lost_message.then(|| {
-        lang.pick(
+    latest_ending(aftermath, lang).or_else(|| {
+        let sentence = say!(
+            lang,
             "The client has no answer yet. Only a timeout tells it of a loss.",
-            "客户端还没有得到答复。它只能靠超时发现丢失。",
-        )
-    }))
+            "客户端还没有得到答复。它只能靠超时发现丢失。"
+        );
+        awaits_lost_message.then(|| sentence.into())
+    })
+}
+
+/// The latest request since the fault that has ended after some trouble. `None` once a newer one is in trouble, or a
+/// success has followed a failure.
+fn latest_ending(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<Conclusion> {
+    /// How many plain successes are looked past. Each costs a pass over the records.
+    const SUCCESSES_MAX: usize = 8;
+    let mut successes = 0;
+    for record in aftermath.records.iter().rev() {
+        let sequence = match record.what {
+            What::Noted { note: Note::Settled { id }, .. } => id.sequence,
+            What::Replied { op, reply: Some(Reply::Paid { .. }), .. } => op,
+            What::Replied { op, reply: Some(Reply::Failed { .. }), .. } if successes == 0 => {
+                return Some(match Payment::of(aftermath, op).unnoticed_charge(lang) {
+                    Some(charge) => {
+                        charge.then(lang.pick("So the client reported a failure.", "所以客户端报告了失败。"), lang)
+                    }
+                    None => Conclusion::new(
+                        say!(
+                            lang,
+                            "The request failed, because no attempt succeeded in time. It is not sent again.",
+                            "请求失败了，因为没有一次尝试及时成功。它不会再被重发。"
+                        ),
+                        &[record.id],
+                    ),
+                });
+            }
+            What::Replied { .. } | What::Noted { note: Note::WillRetry { .. }, .. } => return None,
+            _ => continue,
+        };
+        successes += 1;
+        let reason = Payment::of(aftermath, sequence).success(lang);
+        if reason.is_some() || successes == SUCCESSES_MAX {
+            return reason;
+        }
+    }
+    None
 }

@@ -12,7 +12,7 @@ use engine::sim::{Micros, NodeId, Power, Record, What, World};
 use kit::answers;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Gauge, Outlook, Past, Seen, Teaching};
+use kit::session::{Aftermath, Conclusion, Gauge, Outlook, Past, Seen, Teaching};
 
 type Script = kit::session::story::Script<Retry>;
 type Card = kit::session::story::Card<Retry>;
@@ -21,7 +21,7 @@ impl Teaching for RetryLesson {
     kit::teaching!([lost, storm, jitter], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
-    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
         Some(crate::conclusion::conclusion(aftermath, lang))
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {

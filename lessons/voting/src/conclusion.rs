@@ -6,14 +6,14 @@ use crate::protocol::Voting;
 use crate::protocol::majority::{Majority, Node, Note};
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, What};
-use kit::session::Aftermath;
+use kit::session::{Aftermath, Conclusion};
 
-pub fn conclusion(aftermath: &Aftermath<Voting>, lang: Lang) -> String {
+pub fn conclusion(aftermath: &Aftermath<Voting>, lang: Lang) -> Conclusion {
     let reason = match aftermath.world.protocol() {
         Voting::Majority(majority) if majority.voters == 1 => explain_latest_vote(majority, aftermath, lang),
         _ => None,
     };
-    reason.unwrap_or_else(|| outlook(aftermath.world, lang).sentence)
+    reason.unwrap_or_else(|| outlook(aftermath.world, lang).sentence.into())
 }
 
 /// How a request ended for the client.
@@ -25,7 +25,7 @@ enum Ending {
 
 /// The reason for the client's latest result, or for its wait. `None` if a fault or a repair has come after the
 /// result, or if no sentence here fits it.
-fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Option<String> {
+fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Option<Conclusion> {
     let (need, all) = (needed(majority), majority.modules);
     // `vote` is the voter's note on the open request. When that request ends, the note moves into `ending`.
     let (mut vote, mut ending) = (None, None);
@@ -34,7 +34,7 @@ fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang:
             What::Input { input, .. } if !matches!(**input, Input::Request(..)) => ending = None,
             What::Noted { note, .. } => match Majority::note_of(note) {
                 Some(note @ (Note::Voted { .. } | Note::NoMajority { .. } | Note::VoterFailed { .. })) => {
-                    vote = Some(note)
+                    vote = Some((record.id, note))
                 }
                 Some(Note::Used { right, .. }) => {
                     let how = if *right { Ending::RightOutput } else { Ending::OtherOutput };
@@ -58,15 +58,19 @@ fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang:
                 lang,
                 "The client still waits: the voter has decided, but its output has not arrived. A lost output is not sent again.",
                 "客户端仍在等待：表决已经结束，但输出还没有送到。输出一旦丢失，就不会重发。"
-            ));
+            ).into());
         }
-        return Some(say!(
-            lang,
-            "The client still waits. It needs the voter's output, and that needs {need} of {all} answers.",
-            "客户端仍在等待。它需要表决器的输出，而表决器需要 {all} 个答案中的 {need} 个。"
-        ));
+        return Some(
+            say!(
+                lang,
+                "The client still waits. It needs the voter's output, and that needs {need} of {all} answers.",
+                "客户端仍在等待。它需要表决器的输出，而表决器需要 {all} 个答案中的 {need} 个。"
+            )
+            .into(),
+        );
     }
-    Some(match ending? {
+    let (vote, ending) = ending?;
+    let sentence = match (vote.map(|(_, note)| note), ending) {
         (Some(Note::Voted { votes, .. }), Ending::RightOutput) => say!(
             lang,
             "The result is right: the voter got it from {votes} of {all} modules, which is all that it needs.",
@@ -83,5 +87,6 @@ fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang:
             "没有结果：唯一的表决器没有及时送来消息，而消息都不会重发。"
         ),
         _ => return None,
-    })
+    };
+    Some(Conclusion::new(sentence, vote.map(|(record, _)| record).as_slice()))
 }

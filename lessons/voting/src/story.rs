@@ -16,7 +16,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId};
 use kit::each_asks;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Outlook, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Teaching};
 
 type Script = kit::session::story::Script<Voting>;
 type Card = kit::session::story::Card<Voting>;
@@ -25,7 +25,7 @@ impl Teaching for VotingLesson {
     kit::teaching!([majority, quorums, generals, three_generals], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
-    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
         Some(crate::conclusion::conclusion(aftermath, lang))
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {

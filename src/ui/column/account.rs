@@ -70,11 +70,21 @@ pub fn Account(props: &Props) -> Html {
                     { if is_summary { strings.every_event } else { strings.only_summary } }
                 </button>
             }
-            if let Some(text) = &report.conclusion {
-                <p class="caused__now" data-role="conclusion"><strong>{ strings.now }</strong>{ " " }{ text }</p>
-            }
+            { conclusion(props, strings) }
         </section>
     }
+}
+
+/// A sentence that names a cause leads to its moment.
+fn conclusion(props: &Props, strings: &PlayStrings) -> Option<Html> {
+    let words = html! { <><strong>{ strings.now }</strong>{ " " }{ props.report.conclusion.as_ref()? }</> };
+    let content = match props.report.credited_step {
+        Some(step) => html! {
+            <button type="button" title={strings.go_to_cause} onclick={props.on.reform(move |_| Command::SeekStep(step + 1))}>{ words }</button>
+        },
+        None => words,
+    };
+    Some(html! { <p class="caused__now" data-role="conclusion">{ content }</p> })
 }
 
 /// The end of the last chapter: how the last act changed the lesson's metrics (gauges), a closing remark, and a button

@@ -306,8 +306,8 @@ impl Battle {
             let (order, other) = (words::order(order, lang), words::order(other, lang));
             say!(
                 lang,
-                "G{id} decides to {order}, but G{first} decides to {other}. Both are loyal.",
-                "G{id} 决定{order}，G{first} 却决定{other}，而两人都忠诚。"
+                "G{id} decides to {order}, but G{first} decides to {other}. Neither lies.",
+                "G{id} 决定{order}，G{first} 却决定{other}，而两人都没有说谎。"
             )
         }))
     }
@@ -321,8 +321,8 @@ impl Battle {
             let (order, wanted) = (words::order(order, lang), words::order(wanted, lang));
             say!(
                 lang,
-                "The commander G{commander} is loyal and ordered everyone to {wanted}, but G{id} decides to {order}.",
-                "司令官 G{commander} 是忠诚的，命令大家{wanted}，G{id} 却决定{order}。"
+                "The commander G{commander} does not lie, and ordered everyone to {wanted}, but G{id} decides to {order}.",
+                "司令官 G{commander} 没有说谎，命令大家{wanted}，G{id} 却决定{order}。"
             )
         }))
     }

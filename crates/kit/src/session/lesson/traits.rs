@@ -1,7 +1,7 @@
 //! The five traits that a lesson implements: its set-up, picture, wording, claims and teaching. A lesson is a type
 //! without a value; each trait is implemented in one file of its folder.
 
-use super::aftermath::Aftermath;
+use super::aftermath::{Aftermath, Conclusion};
 use super::declarations::{
     About, Backdrop, Breakage, Gauge, Handled, LieChoice, MarkKind, NodeView, Place, Prediction, ReadStatedTask,
     Refutation, Role, Story, StoryStep, Task, TaskCondition, Track, Without,
@@ -448,7 +448,11 @@ pub trait Teaching: Lesson {
     const ROUND_TRIPS: u64 = 2;
 
     /// Why the system has survived the learner's last fault, or what it waits for: "4 other acceptors promised, and 3 are
-    /// enough." It ends the account of free play, and must be true of the present. It is not asked after a violation.
+    /// enough." It heads the account of free play, and must be true of the present. It is not asked after a violation.
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
+        Self::conclusion(aftermath, lang).map(Conclusion::from)
+    }
+    /// A [`Teaching::reason`] that credits no event.
     fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
         let _ = (aftermath, lang);
         None

@@ -4,6 +4,7 @@ use super::act::Gesture;
 use super::poor_links::qualified_outlook;
 use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::history::{Operation, Outcome};
+use crate::session::lesson::aftermath::Conclusion;
 use crate::session::run::any_run::AnyRun;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
@@ -17,23 +18,26 @@ const REQUESTS_MAX: usize = 16;
 const AFTERMATH_MAX: u32 = 4_000;
 
 /// The lesson's reason why the system has survived a fault, or what it waits for. `None` after a violation.
-pub(super) fn conclusion(run: &AnyRun, fault: Gesture, lang: Lang) -> Option<String> {
+pub(super) fn conclusion(run: &AnyRun, fault: Gesture, lang: Lang) -> Option<Conclusion> {
     let (trace, record_count) = (run.trace(), run.state.at.records);
     let is_unviolated = run.state.at.violations == 0;
     let RecordId(fault_record) = run.first_record(fault.step(), fault.at()).filter(|_| is_unviolated)?.id;
-    let first = fault_record.max(record_count.saturating_sub(AFTERMATH_MAX));
+    let records = record_count.saturating_sub(AFTERMATH_MAX)..record_count;
+    let first = fault_record.max(records.start);
     let mut fault_records = trace.range(first, record_count).take_while(|record| record.step == fault.step());
     let loss = fault_records
         .find(|record| matches!(record.what, AnyEvent::MessageEnd { lost: Some((_, LossReason::Dropped)), .. }));
     // The cause of a loss is the record that sent the message.
     let dropped_message = loss.and_then(|loss| loss.cause);
-    let words = run.state.world.conclusion(trace, (first, record_count), dropped_message, lang)?;
+    let Conclusion { sentence: words, credited } =
+        run.state.world.conclusion(trace, records, first, dropped_message, lang)?;
     // A conclusion may end with the outlook, whose promise slow or lossy links can withdraw.
     let before_outlook = run.state.world.outlook(lang).and_then(|it| words.strip_suffix(&it.sentence));
-    Some(fix_spacing(&match before_outlook {
+    let sentence = fix_spacing(&match before_outlook {
         Some(before) => before.to_owned() + &qualified_outlook(run, lang)?.sentence,
         None => words + &Narrator { run, lang }.remark_on_links(),
-    }))
+    });
+    Some(Conclusion { sentence, credited })
 }
 
 /// Describes one request. If any began at or after `step`, only those are considered. In order of preference, it is: a

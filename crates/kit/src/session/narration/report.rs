@@ -56,6 +56,10 @@ pub struct Report {
     pub ending: Option<String>,
     /// How things stand now, and why.
     pub conclusion: Option<String>,
+    /// The events that the conclusion gives as the cause.
+    pub credited: Vec<RecordId>,
+    /// The step of the first of those.
+    pub credited_step: Option<u32>,
     /// How the clients' latest request since the last act has ended, or that it has not.
     pub request: Option<String>,
     /// When the next consequence comes, unless the reader acts first.
@@ -118,8 +122,10 @@ impl Narration {
                 all_acts().find(|act| act.first().is_fault()).and_then(|fault| conclusion(run, fault, lang));
             let has_outlook =
                 run.state.at.violations == 0 && all_acts().any(|act| !matches!(act.first(), Input::Request(..)));
-            after_fault.or_else(|| Some(qualified_outlook(run, lang).filter(|_| has_outlook)?.sentence))
+            after_fault.or_else(|| Some(qualified_outlook(run, lang).filter(|_| has_outlook)?.sentence.into()))
         };
+        let (conclusion, credited) = AnyRun::of(run).and_then(conclude).map(|it| (it.sentence, it.credited)).unzip();
+        let credited = credited.unwrap_or_default();
         Report {
             step: act.step(),
             at: act.at(),
@@ -131,7 +137,9 @@ impl Narration {
             next_at: [main, last].into_iter().filter_map(|it| it.next_at(known_until)).min(),
             // Only if neither the fault nor the request has made a difference.
             ending: main.no_difference(known_until, lang).and(last.no_difference(known_until, lang)),
-            conclusion: AnyRun::of(run).and_then(conclude),
+            conclusion,
+            credited_step: credited.first().and_then(|id| Some(AnyRun::of(run)?.trace().head(*id)?.step)),
+            credited,
             request: AnyRun::of(run).and_then(|run| latest_request(run, last.act().step(), lang)),
             touched: struck.chain(main.affected(known_until)).chain(last.affected(known_until)).collect(),
             flags: flags(all_acts(), &[], lang),

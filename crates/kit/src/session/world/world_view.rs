@@ -6,7 +6,7 @@ use super::playground::{AnyPlayground, TypedPlayground};
 use super::trace::Trace;
 use crate::scene::{Chart, Fact, Glance, Lamp, LogRow, NodeKind, SceneSet, Site};
 use crate::session::api::views::PropertyView;
-use crate::session::lesson::aftermath::Aftermath;
+use crate::session::lesson::aftermath::{Aftermath, Conclusion};
 use crate::session::lesson::declarations::{Backdrop, Gauge, Handled, LieChoice, NodeView, RequestChoice};
 use crate::session::lesson::logs::LogWords;
 use crate::session::lesson::outlook::Outlook;
@@ -82,14 +82,15 @@ pub(crate) trait WorldView {
     fn outlook(&self, lang: Lang) -> Option<Outlook>;
     /// The timeout, and how many round trips must fit into it.
     fn timeout(&self) -> Option<(Micros, u64)>;
-    /// The lesson's conclusion from these records, given the record that sent a message which was dropped.
+    /// The lesson's conclusion from these records, given the fault's first, and the one that sent a dropped message.
     fn conclusion(
         &self,
         trace: &dyn Trace,
-        records: (u32, u32),
+        records: Range<u32>,
+        fault: u32,
         dropped: Option<RecordId>,
         lang: Lang,
-    ) -> Option<String>;
+    ) -> Option<Conclusion>;
     fn playground(&self, params: &Params) -> Option<Box<dyn AnyPlayground>>;
     fn promises(&self) -> &'static [Promise];
     /// The words of the table of logs, and whether it is open at first.
@@ -208,16 +209,19 @@ impl<L: Taught> WorldView for Typed<L> {
     fn conclusion(
         &self,
         trace: &dyn Trace,
-        (from, until): (u32, u32),
+        records: Range<u32>,
+        fault: u32,
         dropped: Option<RecordId>,
         lang: Lang,
-    ) -> Option<String> {
+    ) -> Option<Conclusion> {
         let trace = &trace.typed::<L>().0;
         let dropped = dropped.and_then(|sent| match &trace.get(sent)?.what {
             What::Sent { from, to, payload, .. } => Some((*from, *to, &**payload)),
             _ => None,
         });
-        L::conclusion(&Aftermath { world: &self.world, records: trace.range(from, until).collect(), dropped }, lang)
+        let [earlier, records] =
+            [records.start..fault, fault..records.end].map(|it| trace.range(it.start, it.end).collect());
+        L::reason(&Aftermath { world: &self.world, records, earlier, dropped }, lang)
     }
 
     fn playground(&self, params: &Params) -> Option<Box<dyn AnyPlayground>> {
