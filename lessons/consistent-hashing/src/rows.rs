@@ -99,7 +99,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Fetch { keys, .. } => {
             kind: Data, exchange: Asks, letters: "F", handler: "on_fetch",
-            label: ("send {}", "索取 {}", counted(keys.len(), lang)),
+            label: ("asks for {}", "索取 {}", counted(keys.len(), lang)),
             description: ("asks for {} keys: {}", "索取 {} 个键：{}", keys.len(), first(keys.iter())),
         }
         Transfer(_, items) if items.len() == 1 => {

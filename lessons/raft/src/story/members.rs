@@ -110,8 +110,8 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
             .asked_when(|world, _| world.node(S5).is_some() && log(world, S1).covered() > log(world, S5).last_index())
             .options(|_| {
                 vec![
-                    Text::new("nothing for now", "暂时什么也收不到"),
-                    Text::new("all five entries", "全部五个条目"),
+                    Text::new("nothing at all", "什么也收不到"),
+                    Text::new("five entries and no snapshot", "五个条目，没有快照"),
                     Text::new("the snapshot and one entry", "快照和一个条目"),
                 ]
             })

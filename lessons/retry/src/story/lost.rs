@@ -189,8 +189,8 @@ fn after_lost_request() -> Prediction<Retry> {
         .asked_when(|world, records| lost_attempt(world, records, (FIRST_CLIENT, SERVICE)) == Some(1))
         .options(|_| {
             vec![
-                Text::new("the customer is still charged", "客户仍会被扣款"),
-                Text::new("no charge while the client waits", "客户端等待期间不会扣款"),
+                Text::new("the customer is still charged in time", "客户仍会被及时扣款"),
+                Text::new("the client gives up before any charge", "还没扣款，客户端就放弃了"),
             ]
         })
         .answer(charged_or_over)
@@ -204,7 +204,7 @@ fn after_lost_reply() -> Prediction<Retry> {
         .options(|_| {
             vec![
                 Text::new("the customer is charged again", "客户会被再次扣款"),
-                Text::new("no second charge while the client waits", "客户端等待期间不会再次扣款"),
+                Text::new("no second charge by the time it ends", "直到结束都不会再次扣款"),
             ]
         })
         .answer(charged_or_over)
@@ -223,9 +223,9 @@ fn while_down() -> Prediction<Retry> {
         })
         .options(|_| {
             vec![
-                Text::new("“charged”", "“已扣款”"),
-                Text::new("“accepted, will be charged”", "“已受理，稍后扣款”"),
-                Text::new("“failed”", "“失败”"),
+                Text::new("charged", "已扣款"),
+                Text::new("accepted, will be charged", "已受理，稍后扣款"),
+                Text::new("failed", "失败"),
             ]
         })
         .answer(|_, records| {

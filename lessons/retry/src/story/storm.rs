@@ -138,7 +138,7 @@ fn does_it_recover() -> Prediction<Retry> {
         .options(|_| {
             vec![
                 Text::new("yes", "会"),
-                Text::new("no, it stays overloaded although the fault is over", "不会，故障虽已消除，它仍然过载"),
+                Text::new("no, the fault is over, but it never catches up", "不会，故障虽已消除，它却始终赶不上"),
             ]
         })
         .answer(|world, records| has_recovered(world, records).then_some(RECOVERS))

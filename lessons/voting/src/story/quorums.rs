@@ -223,7 +223,7 @@ const DOES_NOT_PASS: usize = 1;
 fn whether_it_passes(_: &World) -> Vec<Text> {
     vec![
         Text::new("yes, the others have enough votes", "会，其余副本的票足够"),
-        Text::new("no, it waits or is refused", "不会，它会等待或被拒绝"),
+        Text::new("no, it ends up with too few votes", "不会，它最终凑不够票"),
     ]
 }
 
