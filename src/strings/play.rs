@@ -36,7 +36,10 @@ tables! {
     followed: "What followed", "随后发生的事";
     now: "Now:", "现在：";
     no_lines: "Nothing notable has happened since.", "此后还没有发生值得一提的事。";
-    show_lines: "Show what followed", "查看随后发生的事";
+    one_more_step: "+ 1 step", "+ 1 步";
+    more_steps: "+ {0} steps", "+ {0} 步";
+    fewer_steps: "Fewer", "收起";
+    same_outcome: "the same", "相同";
     show_earlier: "Show earlier acts", "查看更早的操作";
     every_event: "Show every step", "查看每一步";
     only_summary: "Show only the summary", "只看要点";

@@ -3,8 +3,10 @@
 //! An account consists of chapters. Each has a title that names an act, and lines about what followed it.
 
 use crate::common::cli::{program, run_with_stdin, text};
-use crate::free_play::{act, assert_contains_in_order, chapters, lines_after, open, raft_with_leader, wait};
-use kit::session::Account;
+use crate::free_play::{
+    act, assert_contains_in_order, chapters, lines_after, open, raft_with_leader, report_after, title, wait,
+};
+use kit::session::{Account, Chapter};
 use netsplit::i18n::Lang;
 use netsplit::session::Session;
 
@@ -88,4 +90,89 @@ fn the_command_line_prints_the_same_account() {
     let json: serde_json::Value = serde_json::from_str(&print(&["--json"])).unwrap();
     let account_lines = json["account"]["chapters"][0]["lines"].as_array().unwrap();
     assert_eq!(Vec::from_iter(account_lines.iter().map(|line| line["text"].as_str().unwrap())), lines);
+}
+
+/// The lines that the page shows at first, as one text.
+fn key_lines(run: &mut dyn Session, ms: u64) -> String {
+    let credited = report_after(run, ms).credited;
+    let shown = |chapter: &Chapter| {
+        let lines = chapter.lines.iter().zip(chapter.key_lines(&credited)).filter(|(_, is_key)| *is_key);
+        lines.fold(chapter.title.clone() + ". ", |text, (line, _)| text + &line.sentence + " ")
+    };
+    chapters(run).iter().map(|it| shown(it)).collect()
+}
+
+#[test]
+fn a_short_account_keeps_the_charge_before_a_cut_and_folds_the_lost_messages() {
+    let mut run = open("retry", &[]);
+    act(&mut *run, "request C1 pay 5");
+    wait(&mut *run, 95);
+    act(&mut *run, "partition S | B,L,C1");
+    assert_contains_in_order(&key_lines(&mut *run, 1), &["charges 5", "You cut S off"]);
+    wait(&mut *run, 3_000);
+    act(&mut *run, "heal all");
+    let shown = key_lines(&mut *run, 3_000);
+    assert_contains_in_order(&shown, &["charges 5", "stores request 1", "You healed", "does not charge again"]);
+    assert!(
+        !shown.contains(" lost") && chapters(&*run)[1].lines.iter().any(|it| it.sentence.contains(" lost")),
+        "{shown}"
+    );
+    act(&mut *run, "crash S; request C1 pay 7");
+    assert_contains_in_order(&key_lines(&mut *run, 1), &["You crashed", "the request “pay 7”"]);
+}
+
+#[test]
+fn a_cause_from_before_the_first_act_is_told_with_the_conclusion() {
+    let mut run = open("retry", &[]);
+    act(&mut *run, "every 10s: request C1 pay 5");
+    while !run.events(None, 3, None, &[], Lang::En).iter().any(|row| row.words.contains("charges 5")) {
+        assert!(run.step());
+    }
+    act(&mut *run, "cut S>C1");
+    assert_contains_in_order(&report_after(&mut *run, 2_000).earlier.concat(), &["charges 5"]);
+}
+
+#[test]
+fn a_lost_write_is_told_where_it_happens_and_only_if_one_is_lost() {
+    let mut run = open("paxos", &[]);
+    act(&mut *run, "disk A2 loses; request P1 propose 1");
+    assert_contains_in_order(&key_lines(&mut *run, 500), &["A2 promises", "but its disk loses that write"]);
+    let mut run = raft_with_leader();
+    act(&mut *run, "disk S1 lies; disk S2 lies; crash S1; request C1 put x 1");
+    wait(&mut *run, 2_000);
+    act(&mut *run, "crash S2");
+    let shown = key_lines(&mut *run, 1);
+    assert!(
+        shown.contains("S2 loses the writes that were only in its disk's cache") && !shown.contains("S1 loses"),
+        "{shown}"
+    );
+}
+
+#[test]
+fn acts_at_one_moment_are_each_named() {
+    let mut run = raft_with_leader();
+    for (acts, expected) in [
+        (
+            "loss all 90%; latency all fixed 30ms",
+            "You set every link to lose 90 % of messages, and made messages take 30 ms on every link",
+        ),
+        ("crash S1; cut S2-S3; cut S4>S5", "You cut S2–S3, S4→S5"),
+        ("restart S1; heal all", "You restarted S1, and healed the network"),
+    ] {
+        act(&mut *run, acts);
+        assert_eq!(title(&*run), expected);
+    }
+}
+
+#[test]
+fn a_folded_line_describes_its_first_event_and_holds_no_opposite_one() {
+    let mut run = open("tracing", &[("mode", 1)]);
+    act(&mut *run, "every 300ms: request U order; crash W");
+    wait(&mut *run, 8_000);
+    let rows = run.events(None, usize::MAX, None, &[], Lang::En);
+    let words = |id| &rows.iter().find(|row| row.id == id).unwrap().words;
+    let lines =
+        Vec::from_iter(chapters(&*run)[0].lines.iter().filter(|it| it.sentence.contains("does not record")).cloned());
+    assert!(lines.iter().any(|line| line.records.len() > 1), "{lines:?}");
+    assert!(lines.iter().flat_map(|line| &line.records).all(|id| words(*id).contains("does not record")));
 }

@@ -15,7 +15,7 @@ fn cuts_between_two_groups_are_named_by_the_groups() {
     for (cuts, expected) in [
         ("S1-S3; cut S1-S4; cut S2-S3; cut S2-S4", "You cut S1 and S2 off from S3 and S4"),
         ("S3-S1; cut S1-S4", "You cut S1 off from S3 and S4"),
-        ("S1-S3; cut S1-S4; cut S2-S3", "You cut 3 links"),
+        ("S1-S3; cut S1-S4; cut S2-S3", "You cut S1–S3, S1–S4, S2–S3"),
         ("S1-S2; cut S2-S3; cut S1-S3; cut S4-S5", "You cut 4 links"),
     ] {
         let mut run = raft_with_leader();

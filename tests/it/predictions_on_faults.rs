@@ -24,7 +24,7 @@ logs-and-clocks story=skew / 10; skew B2 -1s; loss B1>B2 100%; request B1 pay B2
 logs-and-clocks story=rules / 10; crash B2; request B1 check; request B1 pay B2 / next-number / -
 logs-and-clocks mode=hybrid / 10; skew B1 +300ms; cut B1>B2; request B1 pay B2 / which-time / -
 checkpoint-rollback mode=wal / 10; request C1 move 10 1>3; 240; crash D; slow D 60s; restart D / in-or-out / recovery
-retry / 10; cut C1>S; request C1 pay 5; 200 / after-lost-request / no charge while
+retry / 10; cut C1>S; request C1 pay 5; 200 / after-lost-request / the client gives up
 retry / 10; cut C1>S; request C1 quote; 200 / after-lost-request / -
 retry / 10; cut S>C1; request C1 quote; 200 / after-lost-reply / -
 retry clients=2 / 10; cut S>C1; request C1 pay 5; 60; request C2 pay 7; 200 / after-lost-reply / no second charge

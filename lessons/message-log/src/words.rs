@@ -227,8 +227,8 @@ pub fn note(note: &Note, world: Option<&World>, lang: Lang) -> NoteRow {
         Declined => {
             rank: Minor,
             text: (
-                "makes no record: only the producer does, while fewer than 8 are waiting",
-                "没有生成记录：只有生产者能生成，而且等待中的记录须少于 8 条",
+                "declines a record: a producer keeps at most 8 unconfirmed ones",
+                "拒绝了一条记录：生产者最多保留 8 条未确认的记录",
             ),
         }
         Applied { number, .. } => {

@@ -1,6 +1,8 @@
-//! Draws the account of the learner's run: a chapter of events for each fault, and then a sentence on the current
-//! state. Part of the chunk `actions`.
+//! Draws the account of the learner's run: a sentence on the current state, and then each fault with its key
+//! events. Part of the chunk `actions`.
 
+use crate::i18n::fill;
+use crate::sim::RecordId;
 use crate::strings::PlayStrings;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::command::Command;
@@ -9,8 +11,6 @@ use kit::session::{AccountLine, Chapter, Report};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// This many of the latest non-empty chapters are always expanded.
-const EXPANDED_MAX: usize = 2;
 /// A repeating fault adds chapters indefinitely, so they are listed this many at a time.
 const PAGE_SIZE: usize = 20;
 
@@ -39,18 +39,17 @@ pub fn Account(props: &Props) -> Html {
     let is_summary = report.is_suggested && !*wants_every_event;
     let set_listed_count = listed_count.setter();
     let larger_count = *listed_count + PAGE_SIZE;
-    let non_empty_newest_first = props.chapters.iter().rev().filter(|chapter| !chapter.lines.is_empty());
-    let first_expanded_step = non_empty_newest_first.take(EXPANDED_MAX).last().map_or(0, |chapter| chapter.step);
     let hidden_count = props.chapters.len().saturating_sub(*listed_count);
     let chapters = props.chapters.iter().enumerate().skip(hidden_count).map(|(index, chapter)| {
         let footer = (index + 1 == props.chapters.len()).then(|| footer(props, chapter, strings));
         html! {
-            <ChapterView key={chapter.step} chapter={chapter.clone()} is_recent={chapter.step >= first_expanded_step} {footer}
+            <ChapterView key={chapter.step} chapter={chapter.clone()} credited={report.credited.clone()} {footer}
                 marked_step={props.marked_step} on={&props.on} />
         }
     });
     html! {
         <section class="caused" data-role="caused" aria-label={strings.followed}>
+            { conclusion(props, strings) }
             if is_summary {
                 <ol class="caused__summary">
                     { for report.consequences.iter().map(|it| html! { <li key={&*it.sentence} class="caused__told"><p>{ &it.sentence }</p></li> }) }
@@ -61,6 +60,7 @@ pub fn Account(props: &Props) -> Html {
                         if hidden_count > 0 {
                             <button type="button" class="account__more" onclick={move |_| set_listed_count.set(larger_count)}>{ strings.show_earlier }</button>
                         }
+                        <>{ for report.earlier.iter().map(|text| html! { <p class="account__earlier">{ text }</p> }) }</>
                         <>{ for chapters }</>
                     </div>
                 </div>
@@ -70,7 +70,6 @@ pub fn Account(props: &Props) -> Html {
                     { if is_summary { strings.every_event } else { strings.only_summary } }
                 </button>
             }
-            { conclusion(props, strings) }
         </section>
     }
 }
@@ -111,7 +110,8 @@ fn footer(props: &Props, chapter: &Chapter, strings: &PlayStrings) -> Html {
 #[derive(Properties, PartialEq)]
 struct ChapterProps {
     chapter: Rc<Chapter>,
-    is_recent: bool,
+    /// The events that *Now:* gives as the cause.
+    credited: Vec<RecordId>,
     /// Only the last chapter has one.
     footer: Option<Html>,
     marked_step: Option<u32>,
@@ -133,23 +133,28 @@ fn ChapterView(props: &ChapterProps) -> Html {
             </li>
         }
     };
+    let is_key = chapter.key_lines(&props.credited);
+    let shown = chapter.lines.iter().zip(&is_key).filter(|(_, is_key)| **is_key || *is_opened);
+    let label = match is_key.iter().filter(|it| !**it).count() {
+        0 => None,
+        _ if *is_opened => Some(strings.fewer_steps.to_owned()),
+        1 => Some(strings.one_more_step.to_owned()),
+        count => Some(fill(strings.more_steps, &[&count.to_string()])),
+    };
     html! {
         <div class={classes!("account__chapter", chapter.is_fault.then_some("account__chapter--fault"))}>
-            <h2 data-role={props.footer.is_some().then_some("last-act")}>
-                if props.is_recent || chapter.lines.is_empty() && chapter.summary.is_empty() {
-                    { &chapter.title }
-                } else {
-                    <button type="button" title={strings.show_lines} aria-expanded={is_opened.to_string()}
-                        onclick={move |_| set_opened.set(opens)}>{ &chapter.title }</button>
+            <div class="account__head">
+                <h2 data-role={props.footer.is_some().then_some("last-act")}>{ &chapter.title }</h2>
+                if let Some(label) = label {
+                    <button type="button" class="account__more" data-role="more-steps" aria-expanded={is_opened.to_string()}
+                        aria-description={chapter.title.clone()} onclick={move |_| set_opened.set(opens)}>{ label }</button>
                 }
-            </h2>
-            if props.is_recent || *is_opened {
-                <ol>
-                    <>{ for chapter.summary.iter().map(|text| html! { <li class="account__summary">{ text }</li> }) }</>
-                    <>{ for chapter.lines.iter().map(line) }</>
-                    { props.footer.clone() }
-                </ol>
-            }
+            </div>
+            <ol>
+                <>{ for chapter.summary.iter().map(|text| html! { <li class="account__summary">{ text }</li> }) }</>
+                <>{ for shown.map(|(it, _)| line(it)) }</>
+                { props.footer.clone() }
+            </ol>
         </div>
     }
 }

@@ -61,13 +61,15 @@ impl<'a> Evidence<'a> {
             || has_word(sentence, &rows.len().to_string());
         // A long list of names is shortened to a count, as in "7 nodes".
         let names_all = rows.iter().all(names_node) || sentence.contains(" nodes");
-        // Several notes read "Each of S1 and S2 …" if they are equal, and "… the last of 3 such events" if not.
+        // Several notes read "Each of S1 and S2 …" if they are equal, and "… stands for 3 such events" if not.
         match last.kind {
             EventKind::Note if sentence.starts_with("Each of ") => names_all && rows.iter().all(quotes_row),
-            EventKind::Note if rows.len() == 1 || sentence.contains(" the last of ") => {
-                has_count && names_node(&last) && quotes_row(&last)
+            EventKind::Note if rows.len() == 1 || sentence.contains(" such events") => {
+                has_count && names_node(&rows[0]) && quotes_row(&rows[0])
             }
-            EventKind::Client if last.words.contains(" is answered: ") => has_count && names_all && quotes_row(&last),
+            EventKind::Client if last.words.contains(" is answered: ") => {
+                has_count && names_all && quotes_row(&rows[0])
+            }
             EventKind::Message => {
                 // A message's label may name other nodes than its row does.
                 // Splitting at the quotation marks and taking every second part leaves the label out.

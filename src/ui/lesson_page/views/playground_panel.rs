@@ -25,7 +25,7 @@ pub fn panel(view: &View, playground: &PlaygroundView, is_caption: bool) -> Html
                 if !is_caption { <p class="play__name">{ PlayStrings::of(view.lang).playground }</p> }
                 <h2 class="playground__question">{ playground.question.as_deref().unwrap_or(lessons_question) }</h2>
                 if is_presented { { clicker_button(view, playground) } } else { { suggestions(view, playground) } }
-                <div class="playground__result">
+                <div class={classes!("playground__result", (!is_caption && are_alike(playground)).then_some("playground__result--line"))}>
                     if playground.has_acts || playground.side == WITHOUT_SAFEGUARD { { outcomes(view, playground) } }
                 </div>
                 <div class="playground__told">
@@ -88,6 +88,11 @@ fn request_hint(view: &View, playground: &PlaygroundView) -> Option<Html> {
     Some(html! { <p class="playground__idle" data-role="idle">{ hint }</p> })
 }
 
+/// Whether the two sides have yet to differ.
+fn are_alike(playground: &PlaygroundView) -> bool {
+    playground.outcomes.as_ref().is_none_or(|[one, other]| one.words == other.words)
+}
+
 /// The outcome on the side that is shown, and a button with the outcome of the same acts on the other side.
 fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
     let strings = PlayStrings::of(view.lang);
@@ -120,7 +125,9 @@ fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
             </div>
             <button type="button" class="outcome outcome--other" data-role="side" data-place={other.to_string()} data-good={is_good(other)}
                 onclick={view.send(Command::ShowSide(other))}>
-                <span>{ side_label(playground, other, strings) }<span class="outcome__watch">{ " · " }<u>{ strings.watch }</u></span></span>
+                <span>{ side_label(playground, other, strings) }
+                    if playground.outcomes.is_some() && are_alike(playground) { <span class="outcome__same" aria-hidden="true">{ view.lang.pick(": ", "：") }{ strings.same_outcome }</span> }
+                    <span class="outcome__watch">{ " · " }<u>{ strings.watch }</u></span></span>
                 { text(other) }
             </button>
             <div class="playground__notes">

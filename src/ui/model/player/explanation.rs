@@ -20,7 +20,7 @@ use kit::session::playground::{
 use kit::session::{Account, Chapter, Narration as ConsequenceSearch, Playable, Report};
 use std::rc::Rc;
 
-/// A screen reader is told at most so many bold lines at once, the latest.
+/// A screen reader is told at most so many major lines at once, the latest.
 const SPOKEN_LINES_MAX: usize = 4;
 
 /// Each refresh calls `select_act`, `find_consequences`, `update_contents` and `update_marks`, in order.
@@ -227,11 +227,11 @@ fn spoken_report(report: &Report, chapter: Option<&Rc<Chapter>>, lang: Lang) -> 
     let mut spoken = Vec::from_iter(report.consequences.iter().map(|it| it.sentence.clone()));
     if let Some(chapter) = chapter.filter(|_| !report.is_suggested) {
         // Collect the latest lines first and the title last, and then reverse them into reading order.
-        let bold = chapter.lines.iter().rev().filter(|line| {
+        let major = chapter.lines.iter().rev().filter(|line| {
             let counts_repeats = line.records.len() > line.nodes.len().max(1);
             line.is_major && !counts_repeats
         });
-        spoken.extend(bold.take(SPOKEN_LINES_MAX).map(|line| line.sentence.clone()));
+        spoken.extend(major.take(SPOKEN_LINES_MAX).map(|line| line.sentence.clone()));
         spoken.push(chapter.title.clone() + lang.pick(".", "。"));
         spoken.reverse();
     }

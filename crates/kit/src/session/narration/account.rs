@@ -20,12 +20,14 @@ use crate::session::script::Entry;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::checks::Verdict;
 use engine::i18n::Lang;
-use engine::sim::{Input, MessageFault, Micros, NodeId};
+use engine::sim::{Input, MessageFault, Micros, NodeId, RecordId};
 use std::rc::Rc;
 use xxhash_rust::xxh64::xxh64;
 
 /// With at least this many nodes, events are folded into fewer lines, as they are under load.
 const MANY_NODES: u16 = 16;
+/// How many of its latest major lines a chapter shows at first.
+const LATEST_MAJOR_LINES: usize = 2;
 
 /// A fault or a repair, and what happened after it. A request that comes before any of those has a chapter too.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -43,6 +45,22 @@ pub struct Chapter {
     pub summary: Vec<String>,
     /// Its lines, in the order of their first events.
     pub lines: Vec<Rc<Line>>,
+}
+
+impl Chapter {
+    /// Which lines are shown before the reader asks for all: the first major one and the latest, violations, lost
+    /// writes, the lines of `credited` events, and an own request that nothing shown follows.
+    pub fn key_lines(&self, credited: &[RecordId]) -> Vec<bool> {
+        let is_credited = |line: &Line| credited.iter().any(|id| line.records.binary_search(id).is_ok());
+        let mut is_key = Vec::from_iter(self.lines.iter().map(|line| line.is_essential || is_credited(line)));
+        let mut major = (0..self.lines.len()).filter(|index| self.lines[*index].is_major);
+        major.next().into_iter().chain(major.rev().take(LATEST_MAJOR_LINES)).for_each(|index| is_key[index] = true);
+        let after_last = is_key.iter().rposition(|it| *it).map_or(0, |last| last + 1);
+        if let Some(index) = (after_last..self.lines.len()).rfind(|index| self.lines[*index].is_own_request) {
+            is_key[index] = true;
+        }
+        is_key
+    }
 }
 
 /// A chapter before it is put into words.
@@ -116,6 +134,9 @@ impl Account {
         let properties = if here.violations > 0 && unread > 0 { run.properties() } else { Vec::new() };
         for record in run.trace().range(here.records - unread as u32, here.records) {
             self.read_record(run, &record);
+            if run.branch().landmarks.lost_writes.binary_search(&record.id).is_ok() {
+                self.add(run, &record, Topic { kind: Kind::LostWrite, name: String::new(), is_major: true }, "");
+            }
             for (index, property) in properties.iter().enumerate() {
                 if matches!(&property.verdict, Verdict::Violated(mark, _) if mark.record == record.id) {
                     self.add(
@@ -211,7 +232,9 @@ impl Account {
             AnyEvent::Sent => return None,
             AnyEvent::Other => {
                 let row = run.state.world.note_row(trace, record.id, Lang::En).filter(|row| row.rank > Rank::Detail)?;
-                let name = trace.note(record.id).map(|note| note.kind()).unwrap_or_default();
+                // One variant can mean opposite things, such as adding and subtracting. Its plural covers them all.
+                let variant = trace.note(record.id).map(|note| note.kind()).unwrap_or_default();
+                let name = if row.repeated.is_some() { variant } else { variant + &without_digits(&row.words) };
                 let kind = Kind::Note { has_plural: row.repeated.is_some() };
                 (Topic { kind, name, is_major: row.rank == Rank::Major }, Some(row.words))
             }

@@ -24,6 +24,8 @@ pub(super) enum Kind {
     Single,
     /// The property with this index is violated.
     Violation(usize),
+    /// A disk drops a write, or loses its cache in a crash.
+    LostWrite,
     /// An automatic request.
     Request,
     /// The end of an automatic request.
@@ -38,7 +40,7 @@ pub(super) enum Kind {
 #[derive(PartialEq)]
 pub(super) struct Topic {
     pub kind: Kind,
-    /// The variant of a note, a reply without its numbers, or the kind of a message and why it was lost.
+    /// A note or a reply without its numbers, or the kind of a message and why it was lost.
     pub name: String,
     pub is_major: bool,
 }
@@ -103,7 +105,7 @@ impl Fold {
 /// Adds an event to the lines of a chapter. A run with many nodes counts as being under load.
 pub(super) fn add(folds: &mut Vec<Fold>, topic: Topic, event: Event, has_many_nodes: bool) {
     let index = match topic.kind {
-        Kind::OwnRequest | Kind::Single | Kind::Violation(_) => None,
+        Kind::OwnRequest | Kind::Single | Kind::LostWrite | Kind::Violation(_) => None,
         Kind::Loss => folds.iter().position(|fold| fold.topic == topic),
         Kind::Request | Kind::End | Kind::Note { .. } => {
             let turning_point = folds.iter().rposition(|fold| fold.is_turning_point).unwrap_or(0);

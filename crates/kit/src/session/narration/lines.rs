@@ -1,7 +1,7 @@
 //! Writes the sentence for each line of an account. A line covers a `Fold`: one event, or several similar ones.
 
 use super::act::Gesture;
-use super::folding::{Fold, Kind};
+use super::folding::{Event, Fold, Kind};
 use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
 use crate::session::world::trace::AnyEvent;
@@ -16,6 +16,10 @@ pub struct Line {
     pub sentence: String,
     /// Whether it is a turning point or an outcome.
     pub is_major: bool,
+    /// Whether it tells of a violation or a lost write, which the reader must not miss.
+    pub is_essential: bool,
+    /// Whether it is a request of the script.
+    pub is_own_request: bool,
     /// Its events, in order.
     pub records: Vec<RecordId>,
     /// The time of its first event.
@@ -35,6 +39,8 @@ impl Narrator<'_> {
         Line {
             sentence: fix_spacing(&self.sentence(fold, own_from).or_else(as_event).unwrap_or_default()),
             is_major: fold.topic.is_major,
+            is_essential: matches!(fold.topic.kind, Kind::Violation(_) | Kind::LostWrite),
+            is_own_request: fold.topic.kind == Kind::OwnRequest,
             records: fold.events.iter().map(|event| event.record).collect(),
             at: fold.events[0].at,
             step: if fold.topic.kind == Kind::Loss { fold.events[0].step } else { last.step },
@@ -44,7 +50,8 @@ impl Narrator<'_> {
 
     fn sentence(self, fold: &Fold, own_from: u32) -> Option<String> {
         let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
-        let who = self.list(&fold.nodes);
+        // A line stands at its first event, so that one is its example.
+        let (who, first) = (self.list(&fold.nodes), fold.events[0]);
         Some(match fold.topic.kind {
             Kind::OwnRequest => {
                 let act = Gesture(core::slice::from_ref(self.run.branch().script.at_step(last.step)?));
@@ -54,15 +61,16 @@ impl Narrator<'_> {
                 let property = self.run.properties().into_iter().nth(index)?;
                 say!(lang, "The property “{}” is broken.", "性质“{}”被违反。", property.name.get(lang))
             }
+            Kind::LostWrite => self.lost_write(last)?,
             Kind::Request if count > 1 => {
-                let request = self.request(last.record)?;
+                let request = self.request(first.record)?;
                 say!(
                     lang,
-                    "{count} requests begin at {who}; the last is “{request}”.",
-                    "{who} 发起 {count} 个请求，最后一个是“{request}”。"
+                    "{count} requests begin at {who}, such as “{request}”.",
+                    "{who} 发起 {count} 个请求，例如“{request}”。"
                 )
             }
-            Kind::End if count > 1 => match self.reply(last.record) {
+            Kind::End if count > 1 => match self.reply(first.record) {
                 None => say!(lang, "{count} requests of {who} are given up.", "{who} 放弃了 {count} 个请求。"),
                 Some(reply) if fold.is_uniform => {
                     say!(
@@ -73,13 +81,37 @@ impl Narrator<'_> {
                 }
                 Some(reply) => say!(
                     lang,
-                    "{count} requests of {who} end, the last with “{reply}”.",
-                    "{who} 的 {count} 个请求结束，最后一个的答复是“{reply}”。"
+                    "{count} requests of {who} end, the first with “{reply}”.",
+                    "{who} 的 {count} 个请求结束，其中第一个的答复是“{reply}”。"
                 ),
             },
             Kind::Loss if count > 1 => self.losses(fold)?,
             Kind::Note { .. } if count > 1 => self.notes(fold)?,
             _ => self.event(last.record)?,
+        })
+    }
+
+    fn lost_write(self, loss: Event) -> Option<String> {
+        let (lang, trace, name) = (self.lang, self.run.trace(), self.full_name(loss.node?));
+        if !matches!(trace.head(loss.record)?.what, AnyEvent::Other) {
+            return Some(say!(
+                lang,
+                "{name} loses the writes that were only in its disk's cache.",
+                "{name} 丢失了只留在磁盘缓存中的写入。"
+            ));
+        }
+        // The handler's notes follow the loss, and say what the write was for.
+        let mut effects = trace.range(loss.record.0, self.run.state.at.records).take_while(|it| it.step == loss.step);
+        let note =
+            effects.find_map(|it| self.run.state.world.note_row(trace, it.id, lang)).filter(|_| self.run.has_rows());
+        Some(match note {
+            Some(note) => say!(
+                lang,
+                "{name} {}, but its disk loses that write.",
+                "{name} {}，但它的磁盘丢失了这次写入。",
+                note.words
+            ),
+            None => say!(lang, "The disk of {name} loses a write.", "{name} 的磁盘丢失了一次写入。"),
         })
     }
 
@@ -125,9 +157,9 @@ impl Narrator<'_> {
             }
             _ => say!(
                 lang,
-                "{} That is the last of {count} such events.",
-                "{}同类事件共 {count} 次，这是最后一次。",
-                self.event(last.record)?
+                "{} This line stands for {count} such events.",
+                "{}这一行代表 {count} 次同类事件。",
+                self.event(fold.events[0].record)?
             ),
         })
     }

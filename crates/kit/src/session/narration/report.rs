@@ -60,6 +60,8 @@ pub struct Report {
     pub credited: Vec<RecordId>,
     /// The step of the first of those.
     pub credited_step: Option<u32>,
+    /// Sentences on those that came before the first act, and so are in no chapter.
+    pub earlier: Vec<String>,
     /// How the clients' latest request since the last act has ended, or that it has not.
     pub request: Option<String>,
     /// When the next consequence comes, unless the reader acts first.
@@ -139,6 +141,7 @@ impl Narration {
             ending: main.no_difference(known_until, lang).and(last.no_difference(known_until, lang)),
             conclusion,
             credited_step: credited.first().and_then(|id| Some(AnyRun::of(run)?.trace().head(*id)?.step)),
+            earlier: all_acts().last().map(|first| before_step(run, &credited, first.step(), lang)).unwrap_or_default(),
             credited,
             request: AnyRun::of(run).and_then(|run| latest_request(run, last.act().step(), lang)),
             touched: struck.chain(main.affected(known_until)).chain(last.affected(known_until)).collect(),
@@ -161,6 +164,13 @@ impl Report {
             ..Self::default()
         }
     }
+}
+
+/// A sentence on each of these events that came before a step.
+fn before_step(run: &dyn Session, records: &[RecordId], step: u32, lang: Lang) -> Vec<String> {
+    let Some(run) = AnyRun::of(run) else { return Vec::new() };
+    let earlier = records.iter().filter(|id| run.trace().head(**id).is_some_and(|it| it.step < step));
+    earlier.filter_map(|id| Narrator { run, lang }.event(*id)).map(|words| fix_spacing(&words)).collect()
 }
 
 /// The step and the time of a branch's last act, if that is at or after `first_step`.

@@ -72,8 +72,8 @@ impl Narrator<'_> {
                     ),
                     None => say!(
                         lang,
-                        "{who} gives up on “{request}”, and does not know whether it took effect.",
-                        "{who} 放弃了“{request}”，不知道它是否已经生效。"
+                        "{who} gives up on “{request}”, and does not know its outcome.",
+                        "{who} 放弃了“{request}”，不知道它的结果。"
                     ),
                 }
             }

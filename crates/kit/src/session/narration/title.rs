@@ -5,15 +5,18 @@
 use super::act::{Gesture, is_repair};
 use super::sentences::Narrator;
 use crate::scene::decimal;
-use crate::session::view::fault_labels::short;
+use crate::session::view::fault_labels::{mean_latency, short};
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::{Lang, say};
 use engine::sim::{
-    DiskFault, Input, Lie, LinkChange, LinkTo, MessageFault, MessageId, Micros, NodeFault, NodeId, RecordId, Target,
+    DiskFault, Input, Latency, Lie, LinkChange, LinkTo, MessageFault, MessageId, Micros, NodeFault, NodeId, RecordId,
+    Target,
 };
 
 /// A longer list of nodes is given as their number.
 const NAMES_MAX: usize = 5;
+/// An act with more parts is summed up.
+const PARTS_MAX: usize = 3;
 /// How many records are searched for the sending of a message.
 const RECORDS_MAX: usize = 50_000;
 
@@ -54,7 +57,7 @@ impl Narrator<'_> {
             Input::Partition(groups) => self.partition(groups.clone(), &pairs(act).0),
             Input::Cut(..) => self.cuts(act),
             Input::Heal(..) | Input::HealAll => self.repairs(act),
-            Input::Link(links, _) => self.link_change(act, *links),
+            Input::Link(..) => self.link_changes(act),
             Input::Message(id, fault) => self.message_fault(*id, *fault, act),
             Input::FireTimer(id, timer) => {
                 let (name, timer) = (self.full_name(*id), self.run.state.world.timer(timer, lang).unwrap_or_default());
@@ -134,6 +137,13 @@ impl Narrator<'_> {
                 self.name(*a),
                 self.name(*b)
             ),
+            _ if pairs.len() <= PARTS_MAX && !(is_both_ways && two_sides(&pairs).is_some()) => {
+                let is_cut = |from, to| act.inputs().any(|input| *input == Input::Cut(from, to));
+                let link = |&(a, b): &(NodeId, NodeId)| {
+                    format!("{}{}{}", self.name(a), if is_cut(b, a) { "–" } else { "→" }, self.name(b))
+                };
+                say!(lang, "cut {}", "切断了 {}", Vec::from_iter(pairs.iter().map(link)).join(lang.pick(", ", "、")))
+            }
             (_, false) => {
                 say!(lang, "cut {} links, some or all one way", "切断了 {} 条链路，其中有的是单向切断", pairs.len())
             }
@@ -148,22 +158,30 @@ impl Narrator<'_> {
         say!(self.lang, "the link between {} and {}", "{} 与 {} 之间的链路", self.name(a), self.name(b))
     }
 
+    /// The parts of an act, each once, or `summary` if they are too many.
+    fn parts(self, parts: Vec<String>, summary: &str) -> String {
+        let mut seen = Vec::new();
+        parts.into_iter().for_each(|part| crate::add_once(&mut seen, part));
+        if seen.len() > PARTS_MAX { summary.to_owned() } else { seen.join(self.lang.pick(", and ", "，又")) }
+    }
+
     fn repairs(self, act: Gesture) -> String {
         let (lang, (pairs, _)) = (self.lang, pairs(act));
-        let all = |is: fn(&Input) -> bool| act.inputs().all(is);
-        match &pairs[..] {
-            _ if all(|input| *input == Input::HealAll) => {
-                say!(lang, "healed the network", "恢复了网络")
+        let restarted = Vec::from_iter(act.inputs().filter_map(|input| match input {
+            Input::Node(Target::Node(id), NodeFault::Restart) => Some(*id),
+            _ => None,
+        }));
+        let part = |input: &Input| match (input, &pairs[..]) {
+            (Input::Node(Target::Node(_), NodeFault::Restart), _) => {
+                say!(lang, "restarted {}", "重启了 {}", self.list(&restarted))
             }
-            _ if all(|input| matches!(input, Input::Node(_, NodeFault::Restart))) => {
-                say!(lang, "restarted {}", "重启了 {}", self.list(&act.nodes()))
-            }
-            _ if !all(|input| matches!(input, Input::Heal(..))) => {
-                say!(lang, "repaired several faults", "修复了几处故障")
-            }
-            [(a, b)] => say!(lang, "healed {}", "恢复了 {}", self.link(*a, *b)),
+            (Input::Node(Target::Node(id), fault), _) => self.node_fault(&self.name(*id), *fault),
+            (Input::Node(_, fault), _) => self.node_fault(lang.pick("a node", "一个节点"), *fault),
+            (Input::HealAll, _) => say!(lang, "healed the network", "恢复了网络"),
+            (_, [(a, b)]) => say!(lang, "healed {}", "恢复了 {}", self.link(*a, *b)),
             _ => say!(lang, "healed {} links", "恢复了 {} 条链路", pairs.len()),
-        }
+        };
+        self.parts(act.inputs().map(part).collect(), lang.pick("repaired several faults", "修复了几处故障"))
     }
 
     fn node_fault(self, name: &str, fault: NodeFault) -> String {
@@ -236,30 +254,41 @@ impl Narrator<'_> {
         }
     }
 
-    fn link_change(self, act: Gesture, links: LinkTo) -> String {
+    fn link_changes(self, act: Gesture) -> String {
+        let mut changes = Vec::new();
+        for input in act.inputs() {
+            match *input {
+                // The other direction of a link needs no words of its own.
+                Input::Link(LinkTo::OneWay(a, b), change) if changes.contains(&(LinkTo::OneWay(b, a), change)) => {}
+                Input::Link(links, change) => changes.push((links, change)),
+                _ => {}
+            }
+        }
+        let parts = changes.into_iter().map(|(links, change)| self.link_change(links, change));
+        self.parts(parts.collect(), self.lang.pick("changed several settings of links", "改变了链路的几项设置"))
+    }
+
+    fn link_change(self, links: LinkTo, change: LinkChange) -> String {
         let lang = self.lang;
         let link = match links {
             LinkTo::All => say!(lang, "every link", "所有链路"),
             LinkTo::OneWay(a, b) => self.link(a, b),
         };
-        let Input::Link(_, change) = *act.first() else {
-            return String::new();
-        };
-        let is_uniform = act.inputs().all(|input| matches!(input, Input::Link(_, other) if *other == change));
         match change {
-            LinkChange::Loss(ppm) if is_uniform => {
+            LinkChange::Loss(ppm) => {
                 say!(lang, "set {link} to lose {} % of messages", "让 {link}丢失 {}% 的消息", percent(ppm))
             }
-            LinkChange::Duplication(ppm) if is_uniform => {
+            LinkChange::Duplication(ppm) => {
                 say!(lang, "set {link} to copy {} % of messages", "让 {link}复制 {}% 的消息", percent(ppm))
             }
-            LinkChange::Reordering(ppm) if is_uniform => {
+            LinkChange::Reordering(ppm) => {
                 say!(lang, "let {} % of messages overtake on {link}", "让 {link}上 {}% 的消息可以乱序", percent(ppm))
             }
-            LinkChange::Latency(_) if is_uniform => {
-                say!(lang, "changed how long messages take on {link}", "改变了 {link}的延迟")
+            LinkChange::Latency(latency) => {
+                let about = if matches!(latency, Latency::Fixed(_)) { "" } else { lang.pick("about ", "约") };
+                let took = short(mean_latency(latency));
+                say!(lang, "made messages take {about}{took} on {link}", "让 {link}上的消息耗时{about} {took}")
             }
-            _ => say!(lang, "changed the settings of {link}", "改变了 {link}的设置"),
         }
     }
 

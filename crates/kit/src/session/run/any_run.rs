@@ -350,7 +350,7 @@ impl AnyRun {
     pub(super) fn branch_so_far(&self) -> Branch {
         let steps = self.state.at.steps;
         let branch = self.branch();
-        let Landmarks { marks, power, changes } = &branch.landmarks;
+        let Landmarks { marks, power, changes, lost_writes } = &branch.landmarks;
         Branch {
             name: String::new(),
             parent: Some((self.current, steps, self.now)),
@@ -362,6 +362,7 @@ impl AnyRun {
                 marks: marks.iter().filter(|mark| mark.step < steps).cloned().collect(),
                 power: power[..power.partition_point(|(step, ..)| *step < steps)].to_vec(),
                 changes: changes[..changes.partition_point(|id| id.0 < self.state.at.records)].to_vec(),
+                lost_writes: lost_writes.iter().copied().filter(|id| id.0 < self.state.at.records).collect(),
             },
             samples: branch.samples.before(self.now, self.facts.sampled_every.unwrap_or(Micros::MAX)),
             checkpoints: branch.checkpoints.prefix(steps),

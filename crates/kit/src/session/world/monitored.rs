@@ -31,6 +31,8 @@ pub(crate) struct Landmarks {
     pub power: Vec<(u32, Micros, NodeId, bool)>,
     /// The faults, the repairs, and the notes that begin or end a state.
     pub changes: Vec<RecordId>,
+    /// The writes that a disk dropped, and the crashes that emptied a disk's cache. The trace alone does not show the latter.
+    pub lost_writes: Vec<RecordId>,
 }
 
 /// A world with its monitors, without the lesson's types. Story steps and questions are identified by index.
@@ -291,6 +293,9 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
             };
             if is_change {
                 landmarks.changes.push(record.id);
+                if self.world.last_data_loss().is_some_and(|loss| loss.record == record.id && !loss.is_wipe) {
+                    landmarks.lost_writes.push(record.id);
+                }
             }
         }
         trace.typed_mut::<L>().0.append(&mut self.records);
