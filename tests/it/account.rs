@@ -176,3 +176,17 @@ fn a_folded_line_describes_its_first_event_and_holds_no_opposite_one() {
     assert!(lines.iter().any(|line| line.records.len() > 1), "{lines:?}");
     assert!(lines.iter().flat_map(|line| &line.records).all(|id| words(*id).contains("does not record")));
 }
+
+#[test]
+fn a_request_with_an_old_number_is_told_after_a_wipe_and_not_after_a_restart() {
+    for (lesson, request) in [("retry", "pay 5"), ("transactions", "move 10 1>2"), ("raft", "put x 1")] {
+        for (restart, is_reused) in [("wipe", true), ("restart", false)] {
+            let mut run = open(lesson, &[]);
+            act(&mut *run, &format!("request C1 {request}"));
+            wait(&mut *run, 2_000);
+            act(&mut *run, &format!("crash C1; {restart} C1; request C1 {request}"));
+            let shown = key_lines(&mut *run, 2_000);
+            assert_eq!(shown.contains("the number of an earlier request"), is_reused, "{shown}");
+        }
+    }
+}

@@ -20,6 +20,7 @@ mod code;
 mod common;
 mod compare;
 mod conclusions;
+mod corrected_verdicts;
 mod diagrams;
 mod disks;
 mod docs;

@@ -155,7 +155,7 @@ fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
         lasting_fault(&*run, random).into_iter().for_each(|input| _ = run.inject(input));
     }
     run.advance(run.status().now + Micros(pace.0 * random.below(3)), STEPS_MAX);
-    let outlook = run.outlook(Lang::En).expect("every lesson has an outlook");
+    let outlook = kit::session::outlook(&*run, Lang::En).expect("every lesson has an outlook");
     let (mut first_record, link, span) = (run.record_count(), run.link().unwrap(), round_span(&*run));
     let rounds = match outlook.progress {
         Progress::Promised => ROUNDS,

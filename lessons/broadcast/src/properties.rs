@@ -6,6 +6,8 @@
 //! position from 1. A `Vector` has a count for each member. A member whose disk has lost data may post or show the same
 //! entry again, so the monitors must allow for repeats.
 
+mod released;
+
 use crate::BroadcastLesson as This;
 use crate::chats::chat;
 use crate::chats::{have_same_posts, held, unconfirmed};
@@ -70,15 +72,9 @@ impl Claims for This {
         let once = stateful_note_monitor(|left: &mut ShowingsLeft, _, step: Step| {
             shown_too_often(left, step, Repeats::Possible)
         });
-        let goal = stateful_note_monitor(|left: &mut ShowingsLeft, _, step: Step| {
-            shown_too_often(left, step, Repeats::Unexpected)
-        });
-        let mut all = vec![always("once", ONCE, once).with_goal(goal)];
+        let mut all = vec![always("once", ONCE, once).with_goal(released::once())];
         if order >= Order::Fifo {
-            let goal = stateful_note_monitor(|history: &mut CausalHistory, _, step: Step| {
-                history.record(step, Order::Fifo, Repeats::Unexpected)
-            });
-            all.push(always("fifo", FIFO, stateful_note_monitor(out_of_fifo_order)).with_goal(goal));
+            all.push(always("fifo", FIFO, stateful_note_monitor(out_of_fifo_order)).with_goal(released::fifo()));
         }
         if order >= Order::Causal {
             all.push(always("causal", CAUSAL, stateful_note_monitor(out_of_causal_order)));

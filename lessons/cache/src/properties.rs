@@ -4,6 +4,8 @@
 //! Each monitor is a function that sees every step, and returns a description of the violation if it finds one. Under
 //! `stateful_monitor`, its first argument is state that it keeps between steps.
 
+mod released;
+
 use crate::CacheLesson as This;
 use crate::prices::{Floors, is_delete_due, open, price, stale};
 use crate::protocol::{CACHE, LookAside, Note, Reply, Request};
@@ -57,7 +59,7 @@ impl Claims for This {
     fn properties(params: &Params) -> Vec<Watch<LookAside>> {
         let is_done = Text::new("No request is open.", "没有未完成的请求。");
         let mut all = vec![
-            property(FRESH, stateful_monitor(missed_a_write)).with_goal(stateful_monitor(read_a_lower_price)),
+            property(FRESH, stateful_monitor(missed_a_write)).with_goal(released::fresh()),
             property(ONE_LEASE, stateful_monitor(second_lease)),
             property(ANSWERED, settles(is_done, |world| open(world).next().is_none())),
         ];
@@ -109,17 +111,6 @@ fn missed_a_write(writes: &mut Writes, _: &World<LookAside>, step: Step) -> Opti
         }
         None
     })
-}
-
-/// An earlier version of `missed_a_write`, which assumes that a lower price is an older one. Tasks still use it
-/// (`with_goal`), so that no student's mark changes. A read's floor is the lowest price that it may return.
-fn read_a_lower_price(floors: &mut Floors, _: &World<LookAside>, step: Step) -> Option<Text> {
-    let written = |reply| match reply {
-        Reply::Raised(price) => Some(price),
-        Reply::Read(_) => None,
-    };
-    let (app, read, required) = step.iter().find_map(|record| floors.record(record, written))?;
-    Some(stale_read_text(app, read, required))
 }
 
 fn stale_read_text(app: NodeId, read: u32, required: u32) -> Text {

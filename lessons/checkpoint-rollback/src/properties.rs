@@ -2,6 +2,7 @@
 //! monitors are in `claims`. `with_goal` keeps the released form of a monitor for grading tasks.
 
 pub mod claims;
+mod released;
 #[cfg(test)]
 mod tests;
 
@@ -116,7 +117,7 @@ fn properties() -> Vec<Watch<Bank>> {
     vec![
         Watch::always("snapshot-sums", Text::new("Snapshots add up", "快照总额正确"), Text::new(
             "The balances and channels of a complete snapshot hold all the money.", "完整快照中的余额与在途金额之和等于总额。",
-        ), stateful_monitor(claims::stored_snapshot_sums)).with_goal(stateful_monitor(claims::snapshot_sums)),
+        ), stateful_monitor(claims::stored_snapshot_sums)).with_goal(released::snapshot_sums()),
         Watch::always("line-consistent", Text::new("No orphans", "没有孤儿消息"), Text::new(
             "On the recovery line, every received payment has been sent.", "在恢复线上，收到的每笔付款都已发出。",
         ), stateful_monitor(claims::line_consistent)),

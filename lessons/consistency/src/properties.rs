@@ -1,6 +1,8 @@
 //! The properties: one for each consistency level and session guarantee, and two on liveness. A level also has the
 //! properties of the weaker levels. `with_goal` keeps the released form of a monitor for grading tasks.
 
+mod released;
+
 use crate::monitors::{
     Floors, causal_violation, causal_violation_by_value, linearizable_violation, sequential_violation,
 };
@@ -82,10 +84,7 @@ impl Claims for This {
         }
         // The four session guarantees together give causal consistency.
         if level >= Level::Causal || guarantees == [true; 4] {
-            all.push(
-                always(CAUSAL, stateful_note_monitor(causal_violation))
-                    .with_goal(stateful_note_monitor(causal_violation_by_value)),
-            );
+            all.push(always(CAUSAL, stateful_note_monitor(causal_violation)).with_goal(released::causal()));
         }
         let chosen = [
             Guarantee::ReadYourWrites,
@@ -97,9 +96,7 @@ impl Claims for This {
             if level == Level::Eventual && guarantees[guarantee as usize] {
                 let watch = always(row, SessionMonitor { guarantee, floors: Floors::default() });
                 all.push(match guarantee {
-                    Guarantee::ReadYourWrites => {
-                        watch.with_goal(SessionMonitor { guarantee, floors: Floors::by_value() })
-                    }
+                    Guarantee::ReadYourWrites => watch.with_goal(released::own_writes(guarantee)),
                     _ => watch,
                 });
             }

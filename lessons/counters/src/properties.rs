@@ -201,7 +201,7 @@ impl Ledger {
 
 /// The updates that are on some disk: usually the merge of all slots. Replicas that exchange operations know only their
 /// own slots, so after a data loss an update may survive only in the running totals of the peers.
-fn on_disks(world: &World) -> Count {
+pub(crate) fn on_disks(world: &World) -> Count {
     let (counters, in_slots) = (world.protocol(), surviving(world));
     let is_exactly_once = !counters.variants.has(Variant::SentOnce) && !counters.variants.has(Variant::OpsUndeduped);
     if counters.mode != Mode::Op || !is_exactly_once || world.last_data_loss().is_none() {

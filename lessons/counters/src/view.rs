@@ -128,7 +128,7 @@ impl Picture for CountersLesson {
     }
 
     fn sets(world: &World, lang: Lang) -> Vec<SceneSet> {
-        let value = surviving(world).value();
+        let value = crate::properties::on_disks(world).value();
         let label = say!(lang, "all disks merged: {value}", "合并所有磁盘：{value}");
         vec![SceneSet { nodes: Vec::new(), tint: Tint::NEUTRAL, label }]
     }

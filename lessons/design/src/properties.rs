@@ -7,6 +7,8 @@
 //! reports whether it was violated, and `with_goal` keeps an earlier monitor for grading tasks. The *acting primary* is
 //! the database whose table counts at present: D1, the promoted standby, or Raft's leader.
 
+mod released;
+
 use crate::DesignLesson as This;
 use crate::protocol::{
     Design, Message, Node, Note, Orders, PRIMARY, Payment, STANDBY, Shop, Standby, USERS, is_order, table_to_be,
@@ -204,7 +206,7 @@ fn charged_once(is_guaranteed: bool) -> Watch<Shop> {
     let statement = Text::new("No order is charged twice.", "任何订单都不会被扣两次款。");
     if is_guaranteed {
         let watch = Watch::always("once", name, statement, kit::stateful_monitor(charged_twice));
-        return watch.with_goal(stateful_note_monitor(charged_again));
+        return watch.with_goal(released::once());
     }
     let no_key =
         |_: &ShopWorld, _: Records| Some(Text::new("this design has no idempotency key.", "这个设计没有幂等键。"));

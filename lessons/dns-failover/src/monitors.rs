@@ -170,9 +170,19 @@ pub fn verdict_outdated(newest: &mut NewestVerdicts, world: &World<Dns>, _: &Ste
 }
 
 /// Like [`verdict_outdated`], but starts afresh when the primary's disk loses data: a lost verdict was not replaced.
-pub fn verdict_replaced(newest: &mut NewestVerdicts, world: &World<Dns>, step: &Step) -> Option<Text> {
-    if data_loss(world, step).is_some_and(|loss| loss.node == PRIMARY) {
-        *newest = Default::default();
+/// A checker that has lost data counts from 1 again, so its numbers no longer say which verdict is newer.
+pub fn verdict_replaced(
+    (newest, restarted): &mut (NewestVerdicts, [bool; CHECKERS_MAX]),
+    world: &World<Dns>,
+    step: &Step,
+) -> Option<Text> {
+    match data_loss(world, step).map(|loss| (loss.node, world.protocol().job(loss.node))) {
+        Some((PRIMARY, _)) => *newest = Default::default(),
+        Some((_, (Job::Checker, rank))) => restarted[usize::from(rank)] = true,
+        _ => {}
+    }
+    for rank in (0..CHECKERS_MAX).filter(|rank| restarted[*rank]) {
+        newest.iter_mut().for_each(|of_site| of_site[rank] = 0);
     }
     verdict_outdated(newest, world, step)
 }

@@ -1,5 +1,7 @@
 //! The properties of caches, name servers and the failover as a whole.
 
+mod released;
+
 use super::DnsLesson as This;
 use super::monitors::{Deadlines, UsersFollowRecord, empty_answer, serial_misused, verdict_outdated, verdict_replaced};
 use super::parts::{Step, is_in_sync, outcome, served_stale};
@@ -85,7 +87,7 @@ fn properties() -> Vec<Watch<Dns>> {
         Watch::always("newest-verdict", Text::new("The newest verdict counts", "以最新判定为准"), Text::new(
             "N1 never replaces a checker's verdict on a site with an older one.",
             "N1 从不用同一检查器对同一站点的旧判定覆盖新判定。",
-        ), stateful_monitor(verdict_replaced)).with_goal(stateful_monitor(verdict_outdated)),
+        ), stateful_monitor(verdict_replaced)).with_goal(released::newest_verdict()),
         Watch::always("stale-last", Text::new("Stale answers are a last resort", "陈旧应答是最后手段"), Text::new(
             "A stale answer follows the resolver's own timeout or a failed lookup, obeys the stale limit by the resolver's clock, and has a TTL of at most 30 s.",
             "陈旧应答只在解析器自身的定时器超时或解析失败后给出，按其时钟不超过陈旧期限，且 TTL 至多为 30 秒。",

@@ -6,6 +6,8 @@
 //! *journal* is the name node's durable list of files. `Nodes` is a bit set. A function that returns `Option<Text>`
 //! describes what it has found in this step, and a first `&mut` argument is its memory.
 
+mod released;
+
 use super::HdfsLesson as This;
 use super::cluster::{
     Cluster, Records, available, counted, down_nodes, file, files, find_block, holders, letter, name_node, names,
@@ -84,7 +86,7 @@ impl Claims for This {
                 ),
                 hits_on(own_last_deleted),
             )
-            .with_goal(hits_on(last_deleted))
+            .with_goal(released::last_replica())
             .unless(journal_loss()),
             Watch::always(
                 "reads-true",

@@ -3,6 +3,8 @@
 //! Each anomaly is checked twice: as a guarantee, at the levels that rule it out, and as an event that may happen, at
 //! every level. The lamps read the events.
 
+mod released;
+
 use crate::IsolationLesson as This;
 use crate::anomalies::{
     dependency_cycle, dirty_read, hidden_by_dirty_read, lost_update, lost_update_by_stamps, read_skew,
@@ -91,7 +93,7 @@ impl Claims for This {
 /// their anomalies.
 fn watches([dirty, lost, skew, cycle]: [PropertyRow; 4], reads_dirty: bool) -> Vec<Watch<Isolation>> {
     let version_checks = [
-        property(lost, stateful_monitor(lost_update)).with_goal(sometimes(lost_update_by_stamps)),
+        property(lost, stateful_monitor(lost_update)).with_goal(released::lost_update()),
         property(skew, stateful_monitor(read_skew)),
         property(cycle, stateful_monitor(dependency_cycle)),
     ];

@@ -16,8 +16,8 @@ use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
 use kit::{given, stateful_monitor};
 use monitors::{
-    Freed, Served, exclusion, herd, late_write, lost_update, missing_update, out_of_turn, reissued_token, split_vote,
-    stale_access, timing_breach, two_believe,
+    Freed, Served, exclusion, herd, lost_update, missing_update, out_of_turn, reissued_token, replaced_holder_refused,
+    split_vote, stale_access, timing_breach, two_believe,
 };
 
 impl Claims for This {
@@ -126,7 +126,7 @@ fn outcomes() -> Vec<Watch<Locks>> {
         Watch::sometimes("late-write", Text::new("A late write", "迟到的写入"), Text::new(
             "The storage refuses the write of a replaced holder.",
             "存储拒绝已被取代的持有者的写入。",
-        ), stateless(late_write)),
+        ), stateless(replaced_holder_refused)),
         Watch::sometimes("lost-update", Text::new("A lost update", "更新丢失"), Text::new(
             "The unprotected storage accepts a write that is based on an outdated read.",
             "没有防护的存储接受了基于过时数据的写入。",

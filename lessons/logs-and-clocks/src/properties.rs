@@ -5,6 +5,7 @@
 //! first `line` entries of its sorted log, or a `cut`: a number of entries for each bank.
 
 mod claims;
+mod released;
 #[cfg(test)]
 mod tests;
 
@@ -102,23 +103,23 @@ fn every_property() -> Vec<Watch<Clocks>> {
             "Every event has a greater Lamport time than the event before it at its bank, and than the payment that it received.",
             "每个事件的 Lamport 时间，都大于同一银行的上一个事件，也大于它所收到的付款。",
         ), WhileIntact::entries(stateful_monitor(claims::causes_first))).unless(stateful_monitor(claims::lost_cause))
-            .with_goal(stateful_monitor(claims::causes_first))
+            .with_goal(released::causes_first())
             .regardless(stateful_monitor(claims::time_falls::<LAMPORT>)),
         Watch::always("vector-exact", Text::new("Vectors are exact", "向量准确"), Text::new(
             "The vector of an event counts exactly those events that could have influenced it.",
             "事件的向量所计的，恰好是所有可能影响过它的事件。",
-        ), WhileIntact::logs(stateful_monitor(claims::vector_exact))).unless(stateful_monitor(claims::lost_cause))
-            .with_goal(stateful_monitor(claims::vector_exact)),
+        ), WhileIntact::logs(stateful_monitor(claims::vector_exact))).unless(stateful_monitor(claims::lost_history))
+            .with_goal(released::vector_exact()),
         Watch::always("hybrid-first", Text::new("Causes have smaller hybrid times", "原因的混合时间更小"), Text::new(
             "Every event has a greater hybrid time than the event before it at its bank, and than the payment that it received.",
             "每个事件的混合时间，都大于同一银行的上一个事件，也大于它所收到的付款。",
         ), WhileIntact::entries(stateful_monitor(claims::hybrid_first))).unless(stateful_monitor(claims::lost_cause))
-            .with_goal(stateful_monitor(claims::hybrid_first))
+            .with_goal(released::hybrid_first())
             .regardless(stateful_monitor(claims::time_falls::<HYBRID>)),
         Watch::always("near", Text::new("Hybrid times stay near the clock", "混合时间接近时钟"), Text::new(
             "No hybrid time is further ahead than the bound of the latest time that the bank's own clock has shown.",
             "混合时间超前于银行自己的时钟曾显示的最晚时间，不会超过上限。",
-        ), stateful_monitor(claims::beyond_bound_despite_losses)).with_goal(sometimes(claims::beyond_bound)),
+        ), stateful_monitor(claims::beyond_bound_despite_losses)).with_goal(released::within_bound()),
         Watch::always("conserved", Text::new("Money is conserved", "总额守恒"), Text::new(
             "Each receipt matches one payment, so the balances and the unreceived payments add up to the initial total.",
             "每笔收款都对应一笔付款，因此余额与尚未收到的付款之和等于初始总额。",
@@ -131,7 +132,7 @@ fn every_property() -> Vec<Watch<Clocks>> {
             "In a completed snapshot, the balances and the money in transit add up to the initial total.",
             "在完成的快照中，余额与在途金额之和等于初始总额。",
         ), WhileIntact::entries(stateful_monitor(claims::money))).unless(stateful_monitor(claims::was_wiped))
-            .with_goal(stateful_monitor(claims::money)),
+            .with_goal(released::money()),
         Watch::sometimes("effect-first", Text::new("Effect before cause", "结果早于原因"), Text::new(
             "By the clocks, a bank is paid before the other bank pays.",
             "按时钟的时间，一家银行先收到付款，另一家后付款。",

@@ -97,7 +97,7 @@ built! {
 
 /// The lesson's parameters.
 #[rustfmt::skip]
-pub static PARAMS: [Param; 14] = [
+pub static PARAMS: [Param; 15] = [
     param!("mode",
         among [
             "single" => ("One value", "选定一个值"),
@@ -171,6 +171,11 @@ pub static PARAMS: [Param; 14] = [
         help: (
             "Chooses the cards and the questions for one value. The machines behave the same.",
             "只决定选定一个值时的卡片和问题，机器的行为不变。",
+        )),
+    param!(edition,
+        help: (
+            "In edition 1, the task with eight abandoned ballots may also count those that came after a value was chosen.",
+            "在第 1 版中，要求放弃八个提案的任务可能把值被选定之后放弃的提案也算在内。",
         )),
 ];
 

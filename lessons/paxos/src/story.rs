@@ -43,6 +43,9 @@ impl Teaching for PaxosLesson {
     fn published() -> Vec<kit::session::Refutation<Paxos>> {
         super::published::runs()
     }
+    fn released_goal(task: &str, params: &kit::session::Params) -> Option<engine::checks::Watch<Paxos>> {
+        (task == "duel" && params.is_first_edition(&crate::setup::PARAMS)).then(|| crate::tasks::released::duel().goal)
+    }
     fn requests(world: &World<Paxos>) -> Vec<(NodeId, Request)> {
         let paxos = world.protocol();
         match paxos.mode {

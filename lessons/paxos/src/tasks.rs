@@ -1,8 +1,10 @@
 //! The Paxos tasks, such as provoking a duel or getting a broken variant to choose two values, and the runs that
 //! refute common mistakes about promises, votes and leaders.
 
+pub mod released;
+
 use crate::PaxosLesson as This;
-use crate::protocol::{Decree, Message, Note, Paxos, Phase, Proposer};
+use crate::protocol::{Decree, Message, Note, Paxos, Phase, Proposer, Vote};
 use crate::story::{Step, chosen, leads};
 use crate::view::{names, value_words};
 use engine::checks::Monitor;
@@ -27,8 +29,10 @@ pub fn tasks() -> Vec<Task<Paxos>> {
             chosen(world).is_some() => (|lang| with_choice("a value is chosen", "有一个值被选定", world, lang));
         }),
         task!("duel", settings: ["mode" = "single", "variant" = "none", "proposers" = 5, "backoff_ms" = 0],
-          |world, _, it: Progress| {
-            chosen(world).is_none() => (|lang| with_choice("nothing is chosen", "尚未选定任何值", world, lang));
+          |_, _, it: Duel| {
+            it.chosen.is_none() => (|lang| {
+                with_now(lang.pick("nothing is chosen", "尚未选定任何值"), &String::from_iter(it.chosen.map(|it| value_words(it, lang))), lang)
+            });
             it.abandoned >= 8 => ("8 ballots are abandoned for higher ones (now {})", "8 个提案因更高的编号而放弃（目前：{}）", it.abandoned);
         }),
         task!("two-leaders", settings: ["mode" = "multi", "variant" = "none"], |world, _| {
@@ -82,16 +86,39 @@ fn chooses() -> impl Monitor<Paxos> {
 #[derive(Clone, Hash, Default)]
 struct Progress {
     accepted: Vec<Decree>,
-    /// The ballots that were abandoned for higher ones while nothing was chosen.
-    abandoned: u32,
 }
 
 impl Memory<Paxos> for Progress {
-    fn observe(&mut self, world: &World<Paxos>, step: Step) {
+    fn observe(&mut self, _: &World<Paxos>, step: Step) {
         for (_, note) in notes(step) {
-            match note {
-                Note::Accepted { vote, .. } => add_once(&mut self.accepted, vote.decree),
-                Note::Preempted { .. } if chosen(world).is_none() => self.abandoned += 1,
+            if let Note::Accepted { vote, .. } = note {
+                add_once(&mut self.accepted, vote.decree);
+            }
+        }
+    }
+}
+
+/// What the task `duel` needs to know. A value stays chosen, although later ballots overwrite its votes.
+#[derive(Clone, Hash, Default)]
+struct Duel {
+    /// The votes until a value is chosen, each with its acceptor.
+    votes: Vec<(NodeId, Vote)>,
+    chosen: Option<Decree>,
+    /// The ballots that were abandoned for higher ones until then.
+    abandoned: u32,
+}
+
+impl Memory<Paxos> for Duel {
+    fn observe(&mut self, world: &World<Paxos>, step: Step) {
+        for (id, note) in notes(step) {
+            match *note {
+                _ if self.chosen.is_some() => {}
+                Note::Accepted { vote, .. } => {
+                    add_once(&mut self.votes, (id, vote));
+                    let count = self.votes.iter().filter(|(_, other)| *other == vote).count();
+                    self.chosen = (count >= world.protocol().phase_2_quorum().into()).then_some(vote.decree);
+                }
+                Note::Preempted { .. } => self.abandoned += 1,
                 _ => {}
             }
         }

@@ -7,6 +7,7 @@
 //! monitor for tasks, so that no mark changes.
 
 mod promises;
+mod released;
 #[cfg(test)]
 mod tests;
 
@@ -116,7 +117,7 @@ fn every_property() -> Vec<Watch<Quorums>> {
             ),
             stateful_monitor(promises::stale_read),
         )
-        .with_goal(stateful_monitor(fresh_read))
+        .with_goal(released::fresh_reads())
         .regardless(stateful_monitor(promises::stale_regardless))
         .unless(stateful_monitor(promises::too_many_lost)),
         Watch::always(

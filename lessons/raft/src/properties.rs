@@ -3,6 +3,7 @@
 
 mod claims;
 mod reads;
+mod released;
 #[cfg(test)]
 mod tests;
 mod votes;
@@ -105,7 +106,7 @@ pub fn properties() -> Vec<Watch<Raft>> {
         Watch::always("log-matching", Text::new("Log matching", "日志匹配"), Text::new(
             "If two logs have the same term at some index, they are identical up to that index.",
             "两份日志若在某个索引处任期相同，则直到该索引为止完全相同。",
-        ), Always(LogMatching::default())).with_goal(Always(LogMatching::for_tasks())),
+        ), Always(LogMatching::default())).with_goal(released::log_matching()),
         Watch::always("leader-completeness", Text::new("Leader completeness", "领导者完备性"), Text::new(
             "A committed entry is in the log of every leader of a later term.",
             "已提交的条目，之后任期的每个领导者的日志中都有。",
@@ -126,7 +127,7 @@ pub fn properties() -> Vec<Watch<Raft>> {
         Watch::always("fresh-reads", Text::new("Fresh reads", "不读旧值"), Text::new(
             "Once a client knows that a value was replaced, no later read returns that value.",
             "读操作不会返回在它开始之前就已被替换、且有客户端知情的值。",
-        ), FreshReads::default()).with_goal(FreshReads::for_tasks()),
+        ), FreshReads::default()).with_goal(released::fresh_reads()),
         Watch::sometimes("leader", Text::new("A leader", "选出领导者"), Text::new(
             "A server is elected leader.",
             "有服务器当选为领导者。",

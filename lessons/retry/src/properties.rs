@@ -2,6 +2,7 @@
 
 mod claims;
 mod payments;
+mod released;
 #[cfg(test)]
 mod tests;
 
@@ -66,7 +67,7 @@ fn every_property() -> Vec<Watch<Retry>> {
         Watch::always("charged-once", Text::new("Charged at most once", "至多扣款一次"), Text::new(
             "No request is charged twice, however often it is sent.",
             "无论一个请求发送多少次，都不会扣款两次。",
-        ), stateful_monitor(charged_twice)).with_goal(stateful_monitor(claims::number_charged_twice)),
+        ), stateful_monitor(charged_twice)).with_goal(released::at_most_once()),
         Watch::always("told-in-time", Text::new("Outcome reported in time", "按时告知"), Text::new(
             "Every request succeeds or is reported as failed by its deadline.",
             "每个请求都在截止时间之前成功，或报告失败。",

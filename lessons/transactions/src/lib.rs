@@ -11,6 +11,7 @@ mod practice;
 mod properties;
 pub mod protocol;
 mod queries;
+mod reuse;
 mod setup;
 mod story;
 mod tasks;

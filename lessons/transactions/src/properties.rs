@@ -15,10 +15,13 @@
 //! A *split* transaction has committed at one node and aborted at another. *Pending* money is owed to an account, but
 //! not yet booked. A saga's *legs* are its planned bookings.
 
+mod released;
+
 use super::queries::{
     Record, World, balances, bank_in_state, bank_wrote, banks, coordinator, coordinator_is_down, disk, locks,
     opening_total, pending, rounds,
 };
+use super::reuse::Reuse;
 use super::setup::BROKEN;
 use super::transfers::{Transfer, Transfers};
 use super::{TransactionsLesson as This, history};
@@ -94,8 +97,11 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
             ),
             stateful_monitor(atomic),
         )
-        .with_goal(stateful_monitor(atomic_by_number))
-        .regardless(stateful_monitor(atomic_without_exemptions))
+        .with_goal(released::atomicity())
+        .regardless(stateful_monitor(|(outcomes, reuse): &mut (Outcomes, Reuse), world, records| {
+            let old_answer = reuse.answered_from_old_record(world, records);
+            atomic_without_exemptions(outcomes, world, records).or(old_answer)
+        }))
         .unless(stateless(broken_assumption)),
         Watch::always(
             "all-yes",
@@ -115,7 +121,7 @@ fn properties(mode: Mode) -> Vec<Watch<Transactions>> {
             ),
             stateful_monitor(money),
         )
-        .with_goal(stateful_monitor(money_by_number))
+        .with_goal(released::money_kept())
         .regardless(stateful_monitor(money_without_exemptions))
         .unless(stateless(broken_assumption)),
         Watch::always(
@@ -261,11 +267,6 @@ fn atomic(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<
     contradiction(outcomes, world, records)
 }
 
-fn atomic_by_number(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    outcomes.transfers.by_number = true;
-    atomic(outcomes, world, records)
-}
-
 fn atomic_without_exemptions(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
     outcomes.transfers.follow(world, records);
     contradiction(outcomes, world, records)
@@ -302,7 +303,7 @@ fn contradiction(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> 
 /// `pair` is the node that committed, and then the node that aborted.
 fn describe_disagreement(world: &World, tx: Tx, pair: [NodeId; 2]) -> Text {
     let [one, other] = pair.map(|id| This::name(world, id));
-    if pair[0] == pair[1] && world.last_data_loss().is_some() {
+    if pair[0] == pair[1] {
         return text!(
             "{one} decided twice on the transfer of transaction {tx}: once to commit it, and once to abort it.",
             "{one} 对事务 {tx} 的那笔转账作了两次决定：一次提交，一次中止。"
@@ -331,11 +332,6 @@ fn expected_total(outcomes: &mut Outcomes, world: &World, records: &[Record]) ->
 fn money(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
     let expected = expected_total(outcomes, world, records);
     wrong_total(&outcomes.transfers, world, expected)
-}
-
-fn money_by_number(outcomes: &mut Outcomes, world: &World, records: &[Record]) -> Option<Text> {
-    outcomes.transfers.by_number = true;
-    money(outcomes, world, records)
 }
 
 fn money_without_exemptions(transfers: &mut Transfers, world: &World, records: &[Record]) -> Option<Text> {

@@ -71,6 +71,8 @@ pub use narration::account::{Account, Chapter};
 #[doc(hidden)]
 pub use narration::lines::Line as AccountLine;
 #[doc(hidden)]
+pub use narration::poor_links::outlook;
+#[doc(hidden)]
 pub use narration::reasons::reasons;
 #[doc(hidden)]
 pub use narration::report::{Consequence, Narration, Report};

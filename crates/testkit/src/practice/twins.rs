@@ -7,6 +7,7 @@ use super::run::{Plan, Run};
 use super::search::{Generator, pick};
 use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
+use kit::session::{EDITION, Params};
 use practice::{Practice, Simulation};
 
 /// How many of a run's last messages a twin may lose.
@@ -35,7 +36,12 @@ impl Claim<'_> {
                 && marked().is_some_and(|it| it.me == own.me && it.answer != own.answer)
                 && run.simulation.inputs_digest(own.me) == inputs
         };
-        let generator = generators.iter().find(|it| it.opening.params == self.plan.params);
+        // A moment keeps its edition when the lesson gets another.
+        let specs = self.practice.lesson.params;
+        let is_alike = |params: &Params| {
+            specs.iter().all(|it| it.key == EDITION || params.get(specs, it.key) == self.plan.params.get(specs, it.key))
+        };
+        let generator = generators.iter().find(|it| is_alike(&it.opening.params));
         let generator = generator.expect("a stored moment has the settings of one of its kind's searches");
         let random = &mut Random::stream(self.plan.seed, 1);
         let twins = (0..tries).filter_map(|attempt| {

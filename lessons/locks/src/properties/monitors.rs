@@ -167,6 +167,13 @@ pub fn late_write(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Tex
     Some(text!("S refused the write of {who}.", "S 拒绝了 {who} 的写入。"))
 }
 
+/// Like [`late_write`], but not for the present holder, which can be refused after the lock service has lost its tokens.
+pub fn replaced_holder_refused(world: &World<Locks>, records: &[Record<Locks>]) -> Option<Text> {
+    let is_present_holder = |note: &Note| matches!(*note, Note::Refused(id, _) if is_backed(world, id));
+    late_write(world, records)
+        .filter(|_| world.last_data_loss().is_none() || !noted(records, |_, note| is_present_holder(note)))
+}
+
 /// Finds a Redlock round in which every key is taken, but no worker has a majority.
 pub fn split_vote(world: &World<Locks>, _: &[Record<Locks>]) -> Option<Text> {
     let lacks_majority = |claim: Claim| {

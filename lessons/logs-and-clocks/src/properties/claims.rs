@@ -183,6 +183,19 @@ pub fn lost_cause(wiped: &mut bool, world: &World<Clocks>, records: &[Record<Clo
     })
 }
 
+/// Like [`lost_cause`], and also hits when a bank that has lost data writes an entry, whose vector cannot be checked.
+pub(super) fn lost_history(
+    (wiped, damaged): &mut (bool, Vec<NodeId>),
+    world: &World<Clocks>,
+    records: &[Record<Clocks>],
+) -> Option<Text> {
+    let unchecked = written(world, records).map(|entry| entry.bank).filter(|bank| damaged.contains(bank));
+    data_loss(world, records).inspect(|loss| add_once(damaged, loss.node));
+    lost_cause(wiped, world, records).or_else(|| {
+        unchecked.map(|bank| text!("the disk of B{bank} lost an entry.", "B{bank} 的磁盘丢了一个日志条目。"))
+    })
+}
+
 /// Suppresses a monitor's hits once a disk was wiped or a bank has lost entries, because the collector then cannot tell
 /// new entries from old ones.
 #[derive(Clone, Hash)]

@@ -4,6 +4,8 @@
 //! K is the kubelet. `stateful_monitor` makes a monitor of a function whose first argument is its memory between steps,
 //! and `once` makes one of a condition.
 
+mod released;
+
 use super::super::parts::{Records, System, all_run, clock, disk, is_in, kubelet, looping, name, once, record};
 use crate::protocol::{Cause, Healing, Message, Note, Outcome, Phase, Status, Timer};
 use engine::checks::{Watch, sometimes};
@@ -41,7 +43,7 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
             ),
             stateful_monitor(spares_truly_starting),
         )
-        .with_goal(stateful_monitor(spares_starting)),
+        .with_goal(released::startup_spared()),
         Watch::always(
             "restart-rate",
             Text::new("Restarts slow down", "重启逐渐放慢"),
@@ -51,9 +53,7 @@ pub fn properties(healing: &Healing) -> Vec<Watch<Healing>> {
             ),
             stateful_monitor(restart_rate_despite_losses),
         )
-        .with_goal(stateful_monitor(|workers: &mut Vec<Worker>, world, records| {
-            restart_rate(workers, NO_WORKERS, world, records)
-        }))
+        .with_goal(released::backoff_kept())
         .unless(once(Text::new("backoff is switched off.", "退避已关闭。"), |world, _| {
             world.protocol().probing.backoff.base == Micros::ZERO
         })),

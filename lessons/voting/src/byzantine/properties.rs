@@ -7,6 +7,8 @@
 //! Each monitor keeps its own `Battles`, and judges a battle whenever a lieutenant decides. With at most m faulty
 //! generals, it applies `Battle::divided` (IC1) or `Battle::disobeyed` (IC2). With more, nothing is guaranteed.
 
+mod released;
+
 use super::super::{HONEST, Mode, Record, World, lies};
 use super::{all_decided, decided, words};
 use crate::protocol::Voting;
@@ -53,9 +55,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 battles.observe(Some(Battle::disobeyed), world, records)
             }),
         )
-        .with_goal(stateful_monitor(|battles: &mut Battles, world, records| {
-            battles.observe(Some(Battle::disobeyed), world, records)
-        }))
+        .with_goal(released::obeyed())
         .regardless(stateful_monitor(|battles: &mut Battles, world, records| {
             battles.violation_despite_faults(Battle::disobeyed, world, records)
         }))

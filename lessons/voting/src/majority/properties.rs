@@ -3,6 +3,8 @@
 //! In a *round*, the client sends a numbered input to all modules, which square it. Each voter outputs the majority of
 //! their answers, and the client uses the majority of those outputs. The monitors count who was wrong in the round.
 
+mod released;
+
 use super::super::{Mode, Record, VotingLesson, World};
 use super::used;
 use crate::properties::Reuse;
@@ -25,9 +27,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
             "While fewer than half of the modules and of the voters are wrong, no wrong value is used.",
             "只要出错的模块和表决器都不到半数，就不会采用错误的值。",
         ), stateful_monitor(|round, world, records| wrong_output(round, world, records, Faulty::Minority, Reuse::Noticed)))
-        .with_goal(stateful_monitor(|round, world, records| {
-            wrong_output(round, world, records, Faulty::Minority, Reuse::Ignored)
-        }))
+        .with_goal(released::right_output())
         .unless(stateful_monitor(|round, world, records| wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)))
         .regardless(stateful_monitor(|round, world, records| {
             wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)

@@ -3,6 +3,8 @@
 //! The replicated value is a number, to which updates add. An update *passes* when enough votes agree, and makes a new
 //! version. A client that has lost data reuses its request numbers, and `Reuse` says whether a monitor allows for that.
 
+mod released;
+
 use super::super::{Mode, Record, VotingLesson, World};
 use crate::properties::Reuse;
 use crate::protocol::quorum::{Note, Quorum, Reply, Request, Version};
@@ -27,12 +29,12 @@ pub fn properties() -> Vec<Watch<Voting>> {
             "The result of an update contains every update that passed before it.",
             "每次更新的结果都包含此前通过的全部更新。",
         ), stateful_monitor(|state, world, records| lost_update(state, world, records, Reuse::Noticed)))
-        .with_goal(stateful_monitor(|state, world, records| lost_update(state, world, records, Reuse::Ignored))),
+        .with_goal(released::no_lost_update()),
         Watch::always("fresh-read", Text::new("Fresh read", "读到最新值"), Text::new(
             "A read returns the latest version that had passed when it began, or a newer one.",
             "读取返回它开始时已通过的最新版本，或者比它还新的版本。",
         ), stateful_monitor(|state, world, records| stale_read(state, world, records, Reuse::Noticed)))
-        .with_goal(stateful_monitor(|state, world, records| stale_read(state, world, records, Reuse::Ignored))),
+        .with_goal(released::fresh_read()),
         Watch::sometimes("update-passes", Text::new("An update passes", "更新通过"), Text::new(
             "An update gets enough votes.",
             "有更新获得足够的票。",

@@ -485,6 +485,12 @@ pub trait Teaching: Lesson {
     }
     /// The tasks.
     fn tasks() -> Vec<Task<Self::P>>;
+    /// The goal that a task had in the edition of these parameters, if it has been corrected since.
+    #[doc(hidden)]
+    fn released_goal(task: &str, params: &Params) -> Option<Watch<Self::P>> {
+        let _ = (task, params);
+        None
+    }
     /// Whether a run with these parameters can solve tasks. A story that is added to a released lesson says no, since its
     /// own acts might solve some.
     fn sets_tasks(params: &Params) -> bool {

@@ -20,7 +20,7 @@ use crate::session::script::Entry;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::checks::Verdict;
 use engine::i18n::Lang;
-use engine::sim::{Input, MessageFault, Micros, NodeId, RecordId};
+use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, RecordId};
 use std::rc::Rc;
 use xxhash_rust::xxh64::xxh64;
 
@@ -136,6 +136,9 @@ impl Account {
             self.read_record(run, &record);
             if run.branch().landmarks.lost_writes.binary_search(&record.id).is_ok() {
                 self.add(run, &record, Topic { kind: Kind::LostWrite, name: String::new(), is_major: true }, "");
+            }
+            if reuses_number(run, &record) {
+                self.add(run, &record, Topic { kind: Kind::ReusedNumber, name: String::new(), is_major: true }, "");
             }
             for (index, property) in properties.iter().enumerate() {
                 if matches!(&property.verdict, Verdict::Violated(mark, _) if mark.record == record.id) {
@@ -306,6 +309,29 @@ impl Account {
         folding::add(&mut draft.folds, topic, event, run.state.world.node_count() >= MANY_NODES);
         draft.has_changed = true;
     }
+}
+
+/// Whether a request begins here with a number that its client had used before it last lost data.
+fn reuses_number(run: &AnyRun, record: &AnyRecord) -> bool {
+    /// How many records before the loss are searched.
+    const RECORDS_MAX: usize = 20_000;
+    let AnyEvent::Invoked { client, op } = record.what else { return false };
+    let (trace, landmarks) = (run.trace(), &run.branch().landmarks);
+    let has_lost_data = run.state.at.first_wipe.or(run.state.at.first_lost_write).is_some();
+    let is_loss = |it: &AnyRecord| {
+        let is_wipe = matches!(it.what, AnyEvent::Input(Input::Node(_, NodeFault::RestartWiped)));
+        it.id < record.id && it.node == Some(client) && (is_wipe || landmarks.lost_writes.binary_search(&it.id).is_ok())
+    };
+    let changes = landmarks.changes.iter().rev().take_while(|_| has_lost_data);
+    let Some(loss) = changes.filter_map(|id| trace.head(*id)).find(is_loss) else { return false };
+    // A lost write is followed by the request that it was for.
+    let end =
+        if matches!(loss.what, AnyEvent::Other) { trace.first_after(loss.at).min(record.id.0) } else { loss.id.0 };
+    let numbers = trace.range(0, end).rev().take(RECORDS_MAX).filter_map(|it| match it.what {
+        AnyEvent::Invoked { client: by, op } if by == client => Some(op),
+        _ => None,
+    });
+    numbers.take_while(|earlier| *earlier >= op).any(|earlier| earlier == op)
 }
 
 impl Draft {

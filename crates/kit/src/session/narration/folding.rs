@@ -26,6 +26,8 @@ pub(super) enum Kind {
     Violation(usize),
     /// A disk drops a write, or loses its cache in a crash.
     LostWrite,
+    /// A client that has lost data gives a request the number of an earlier one.
+    ReusedNumber,
     /// An automatic request.
     Request,
     /// The end of an automatic request.
@@ -106,7 +108,7 @@ impl Fold {
 pub(super) fn add(folds: &mut Vec<Fold>, topic: Topic, event: Event, has_many_nodes: bool) {
     let index = match topic.kind {
         Kind::OwnRequest | Kind::Single | Kind::LostWrite | Kind::Violation(_) => None,
-        Kind::Loss => folds.iter().position(|fold| fold.topic == topic),
+        Kind::Loss | Kind::ReusedNumber => folds.iter().position(|fold| fold.topic == topic),
         Kind::Request | Kind::End | Kind::Note { .. } => {
             let turning_point = folds.iter().rposition(|fold| fold.is_turning_point).unwrap_or(0);
             let exact = exact_match(&folds[turning_point..], &topic, event).map(|index| turning_point + index);

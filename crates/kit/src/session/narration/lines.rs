@@ -16,7 +16,7 @@ pub struct Line {
     pub sentence: String,
     /// Whether it is a turning point or an outcome.
     pub is_major: bool,
-    /// Whether it tells of a violation or a lost write, which the reader must not miss.
+    /// Whether it tells of a violation or a loss of data, which the reader must not miss.
     pub is_essential: bool,
     /// Whether it is a request of the script.
     pub is_own_request: bool,
@@ -39,7 +39,7 @@ impl Narrator<'_> {
         Line {
             sentence: fix_spacing(&self.sentence(fold, own_from).or_else(as_event).unwrap_or_default()),
             is_major: fold.topic.is_major,
-            is_essential: matches!(fold.topic.kind, Kind::Violation(_) | Kind::LostWrite),
+            is_essential: matches!(fold.topic.kind, Kind::Violation(_) | Kind::LostWrite | Kind::ReusedNumber),
             is_own_request: fold.topic.kind == Kind::OwnRequest,
             records: fold.events.iter().map(|event| event.record).collect(),
             at: fold.events[0].at,
@@ -61,6 +61,17 @@ impl Narrator<'_> {
                 let property = self.run.properties().into_iter().nth(index)?;
                 say!(lang, "The property “{}” is broken.", "性质“{}”被违反。", property.name.get(lang))
             }
+            Kind::ReusedNumber if count > 1 => say!(
+                lang,
+                "After a loss of data, {count} requests of {who} get the numbers of earlier requests, and may be taken for those.",
+                "丢失数据之后，{who} 的 {count} 个请求用了更早的请求的编号，可能被当成那些请求。"
+            ),
+            Kind::ReusedNumber => say!(
+                lang,
+                "After a loss of data, {who} gives “{}” the number of an earlier request, and it may be taken for that one.",
+                "丢失数据之后，{who} 给“{}”用了更早的一个请求的编号，它可能被当成那个请求。",
+                self.request(first.record)?
+            ),
             Kind::LostWrite => self.lost_write(last)?,
             Kind::Request if count > 1 => {
                 let request = self.request(first.record)?;

@@ -5,6 +5,7 @@
 
 use super::sentences::{Narrator, fix_spacing};
 use super::title::percent;
+use crate::session::api::session::Session;
 use crate::session::lesson::outlook::{Outlook, Progress};
 use crate::session::run::any_run::AnyRun;
 use crate::session::script::Entry;
@@ -127,8 +128,13 @@ impl Narrator<'_> {
     }
 }
 
+/// What the system can still do, as the account says it.
+pub fn outlook(run: &dyn Session, lang: Lang) -> Option<Outlook> {
+    qualified_outlook(AnyRun::of(run)?, lang)
+}
+
 /// The lesson's outlook, with what slow or lossy links mean for it.
-pub(crate) fn qualified_outlook(run: &AnyRun, lang: Lang) -> Option<Outlook> {
+pub(super) fn qualified_outlook(run: &AnyRun, lang: Lang) -> Option<Outlook> {
     let (mut outlook, poor, narrator) = (run.state.world.outlook(lang)?, poor_places(run), Narrator { run, lang });
     if let Some(&(place, defect)) = poor.iter().max_by_key(|(_, defect)| defect.weight()) {
         match outlook.progress {

@@ -4,9 +4,7 @@ use crate::board::{Card, Lanes, Trail};
 use crate::scene::{Chart, Stretch, decimal};
 use crate::session::api::session::Session;
 use crate::session::lesson::declarations::{StatedTask, TaskCondition};
-use crate::session::lesson::outlook::Outlook;
 use crate::session::lesson::rows::Rank;
-use crate::session::narration::poor_links::qualified_outlook;
 use crate::session::run::any_run::AnyRun;
 use crate::session::view::fault_labels::short;
 use engine::checks::Kind;
@@ -40,8 +38,6 @@ pub trait Playable {
     fn exception(&self, property: &str) -> Option<Text>;
     /// The rank of the note that a record holds.
     fn rank(&self, note: RecordId) -> Option<Rank>;
-    /// What the system can still do, as the account says it.
-    fn outlook(&self, lang: Lang) -> Option<Outlook>;
 }
 
 impl Playable for dyn Session + '_ {
@@ -76,10 +72,6 @@ impl Playable for dyn Session + '_ {
 
     fn exception(&self, property: &str) -> Option<Text> {
         AnyRun::of(self)?.exception(property)
-    }
-
-    fn outlook(&self, lang: Lang) -> Option<Outlook> {
-        qualified_outlook(AnyRun::of(self)?, lang)
     }
 
     fn rank(&self, note: RecordId) -> Option<Rank> {

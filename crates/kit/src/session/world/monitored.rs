@@ -145,7 +145,7 @@ impl<L: Taught> Typed<L> {
             let fits = L::sets_tasks(params) && fits(params, L::PARAMS, task.params);
             tasks.push(TaskView { id: task.id, params: task.params, fits, solved: None });
             if fits {
-                watches.push(task.goal);
+                watches.push(L::released_goal(task.id, params).unwrap_or(task.goal));
             }
         }
         shared.first_stand_in = watches.len();

@@ -1,0 +1,11 @@
+//! Monitors as earlier releases had them. Tasks go on using these, so that solved homework stays solved.
+
+use super::*;
+
+pub(super) fn log_matching() -> impl engine::checks::Monitor<Raft> {
+    Always(LogMatching::for_tasks())
+}
+
+pub(super) fn fresh_reads() -> impl engine::checks::Monitor<Raft> {
+    FreshReads::for_tasks()
+}
