@@ -126,8 +126,6 @@ tables! {
         "不会自行发生重要的事。请发一个请求，或者制造、修复一个故障。";
     story_waiting: "The run has not reached this yet.", "运行还没有走到这里。";
     predict: "What happens next?", "接下来会发生什么？";
-    predict_note: "The answer comes from running a copy of this system ahead.",
-        "程序复制这个系统，从此刻起向前运行，由此得出答案。";
     predict_right: "Right.", "答对了。";
     predict_wrong: "Not this time.", "这次不对。";
     predict_lucky: "You guessed it.", "猜中了。";

@@ -134,7 +134,7 @@ fn server_rows(world: &World<Raft>, disk: &Disk, server: Option<&Server>, lang: 
     let mut rows = vec![
         disk_row("currentTerm", disk.current_term.to_string()),
         disk_row("votedFor", named(disk.voted_for)),
-        disk_row("log[]", log(disk)),
+        disk_row("log[]", log(disk, lang)),
     ];
     let raft = world.protocol();
     if raft.membership {
@@ -164,7 +164,7 @@ fn server_rows(world: &World<Raft>, disk: &Disk, server: Option<&Server>, lang: 
 }
 
 /// The last entries as `index:term command`.
-fn log(disk: &Disk) -> String {
+fn log(disk: &Disk, lang: Lang) -> String {
     let entries = disk.log.numbered();
     let hidden = entries.len().saturating_sub(ENTRIES_MAX);
     let shown = entries.skip(hidden);
@@ -173,7 +173,7 @@ fn log(disk: &Disk) -> String {
             true => NOBODY.to_owned(),
             false => asked::command(entry.command),
         };
-        format!("{index}:{} {asked}", entry.term)
+        engine::i18n::say!(lang, "{index}: {asked} (term {})", "{index}：{asked}（任期 {}）", entry.term)
     };
     let entries_in_snapshot = disk.log.covered();
     let is_whole = hidden == 0 && entries_in_snapshot == 0;

@@ -11,6 +11,23 @@ use yew::prelude::*;
 
 /// The question, its options and, once answered, the actual outcome with an explanation.
 pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on: &Callback<Command>) -> Html {
+    let strings = Strings::of(lang).actions();
+    let onclick = on.reform(|_: MouseEvent| Command::DismissQuestion);
+    let button = match prediction.answer {
+        None => html! { <button type="button" class="btn btn--quiet" {onclick}>{ strings.predict_skip }</button> },
+        Some(_) => {
+            html! { <button type="button" class="btn btn--primary predict__go" {onclick}>{ strings.predict_go_on }</button> }
+        }
+    };
+    card(lang, prediction, prose, on, button)
+}
+
+/// The same in the place of a story's card, where the story's own button goes on.
+pub(super) fn story_question(lang: Lang, prediction: &PredictionView, prose: Prose, on: &Callback<Command>) -> Html {
+    card(lang, prediction, prose, on, Html::default())
+}
+
+fn card(lang: Lang, prediction: &PredictionView, prose: Prose, on: &Callback<Command>, button: Html) -> Html {
     let strings = Strings::of(lang);
     let id = format!("predict.{}", prediction.id);
     let (title, html) = prose.get(&id).unwrap_or_default();
@@ -34,7 +51,8 @@ pub fn prediction_card(lang: Lang, prediction: &PredictionView, prose: Prose, on
             <h2 id="predict-title">{ title }</h2>
             { prose_text(parts.question) }
             <ul class="predict__options">{ for options }</ul>
-            { outcome(lang, prediction, parts, on) }
+            { prediction.answer.map(|answer| outcome(lang, prediction, answer, parts)) }
+            { button }
         </section>
     }
 }
@@ -54,19 +72,8 @@ pub(in crate::ui) fn option_look(index: usize, answer: Option<Answer>, is_luck: 
     if is_luck && has_missed { ("btn option option--guessed", None) } else { standing(index, answer) }
 }
 
-fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse, on: &Callback<Command>) -> Html {
+fn outcome(lang: Lang, prediction: &PredictionView, answer: Answer, parts: QuestionProse) -> Html {
     let strings = Strings::of(lang);
-    let dismiss = on.reform(|_: MouseEvent| Command::DismissQuestion);
-    let Some(answer) = prediction.answer else {
-        return html! {
-            <>
-                <p class="quiet">{ strings.actions().predict_note }</p>
-                <button type="button" class="btn btn--quiet" onclick={dismiss}>
-                    { strings.actions().predict_skip }
-                </button>
-            </>
-        };
-    };
     let right = prediction.options.get(answer.right);
     let right = right.map(|text| text.get(lang)).unwrap_or_default();
     let actions = strings.actions();
@@ -89,9 +96,6 @@ fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse, on: &C
             <p><strong>{ verdict }</strong>{ " " }{ choice }{ fill(actions.predict_ahead, &[right]) }</p>
             { feedback.map(prose_text) }
             { prose_text(parts.answer) }
-            <button type="button" class="btn btn--primary predict__go" onclick={dismiss}>
-                { strings.actions().predict_go_on }
-            </button>
         </div>
     }
 }

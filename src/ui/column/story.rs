@@ -14,7 +14,7 @@
 //!
 //! Only the introduction is in the first download. Everything else is called through the function table [`Cards`].
 
-use super::predict::prediction_card;
+use super::predict::{prediction_card, story_question};
 use super::question::question;
 use super::story_end;
 use crate::i18n::{Lang, Text, fill};
@@ -116,7 +116,7 @@ pub fn StoryPanel(props: &Props) -> Html {
             <div ref={card} class="story__card" tabindex="-1">
                 <div aria-live="polite" aria-busy={is_busy.to_string()} hidden={props.followed.is_some()}>{ content }</div>
                 { props.followed.clone().filter(|_| props.asked.is_none()) }
-                { cards.zip(props.asked.as_ref()).map(|(cards, asked)| (cards.question)(lang, asked, props.prose, &props.on)) }
+                { cards.zip(props.asked.as_ref()).map(|(cards, asked)| (cards.story_question)(lang, asked, props.prose, &props.on)) }
                 <p class="quiet story__ahead" role="status">{ cards.map_or("", |cards| (cards.status_line)(strings, props)) }</p>
             </div>
             { navigation_buttons(lang, props, is_introduction) }
@@ -130,6 +130,7 @@ pub struct Cards {
     card: fn(Lang, &Props, Option<usize>) -> Option<Html>,
     progress: fn(&Strings, &Props, usize) -> Html,
     pub(super) question: fn(Lang, &PredictionView, Prose, &Callback<Command>) -> Html,
+    story_question: fn(Lang, &PredictionView, Prose, &Callback<Command>) -> Html,
     status_line: fn(&Strings, &Props) -> &'static str,
     next: fn(Lang, &Props) -> Html,
     reading_ms: fn(&Props, usize) -> f64,
@@ -143,6 +144,7 @@ pub(crate) static CARDS: Cards = Cards {
     card,
     progress,
     question: prediction_card,
+    story_question,
     status_line,
     next: story_end::next,
     reading_ms: card_reading_ms,

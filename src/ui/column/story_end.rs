@@ -18,7 +18,7 @@ static NEXT_STORY: Text = Text::new("Next story: {0}", "下一个故事：{0}");
 /// How many tasks the end of a story offers.
 const TASKS_OFFERED: usize = 2;
 
-/// The story's summary, followed by buttons for tasks, a variant and a restart. [`next`] draws the main button.
+/// The story's summary, followed by buttons for practice, tasks, a variant and a restart. [`next`] draws the main button.
 pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
     let strings = Strings::of(lang);
     let Some((title, html)) = props.prose.get(&format!("end.{}", last.id)) else {
@@ -50,6 +50,9 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
             <h2>{ title }</h2>
             { prose_text(html) }
             <ul>
+                if lessons::practice::IDS.contains(lesson) {
+                    <li><button type="button" class="btn" data-role="to-practice" onclick={on.reform(|_| Command::ShowTab(PRACTICE_TAB))}>{ PRACTICE.get(lang) }</button></li>
+                }
                 { for tasks }
                 { for build.or(variant) }
                 if track.is_some() { <li>{ next_lesson(lang, lesson, "btn") }</li> }
@@ -61,21 +64,8 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
     }
 }
 
-/// What takes the place of *Continue*: practice, if the lesson has any, and what comes next.
+/// What takes the place of *Continue*: the next story, or after the last one the next lesson.
 pub fn next(lang: Lang, props: &Props) -> Html {
-    let onclick = props.after.on.reform(|_| Command::ShowTab(PRACTICE_TAB));
-    html! {
-        <>
-            if lessons::practice::IDS.contains(&props.after.lesson) {
-                <button type="button" class="btn" data-role="to-practice" {onclick}>{ PRACTICE.get(lang) }</button>
-            }
-            { next_story(lang, props) }
-        </>
-    }
-}
-
-/// The next story, or after the last one the next lesson.
-fn next_story(lang: Lang, props: &Props) -> Html {
     let class = "btn btn--primary story__onward story__next";
     let Some((title, command)) = props.after.track.clone() else {
         return next_lesson(lang, props.after.lesson, class);

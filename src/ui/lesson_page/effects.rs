@@ -103,7 +103,7 @@ impl BrowserEffects {
             Focus::Violation => self.scroll_to = Some(".climax"),
             Focus::Causes => self.scroll_to = Some(".why"),
             Focus::Measurements => self.scroll_to = Some("#tab-measure"),
-            Focus::ButtonAfterAnswer => self.focus = Some(".predict__go"),
+            Focus::ButtonAfterAnswer => self.focus = Some(".predict__go, :root:not(:has(.predict__go)) .story__onward"),
             Focus::Inspector => self.focus = Some(".inside"),
             Focus::InspectorButton => self.focus = Some("[data-role=inside]"),
             Focus::Column => self.focus = Some(".story__onward, #panel-play, .task--asked"),

@@ -178,6 +178,9 @@ pub(in crate::ui) const CARD: &str = "card";
 /// The key of the part at which the tab *Reading* opens: `#/lesson/retry?read=lost.lost-reply`.
 pub(in crate::ui) const READ: &str = "read";
 
+/// The key that plays a stored run as soon as it opens.
+pub(in crate::ui) const WATCH: &str = "watch";
+
 /// The key of the question at which the tab *Practice* opens: `#/lesson/raft?practice=vote.17`.
 pub(in crate::ui) const PRACTICE: &str = "practice";
 

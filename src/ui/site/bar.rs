@@ -67,9 +67,7 @@ fn picker(prefs: &Prefs, props: &Props, title: &AttrValue) -> Html {
         <>
             { logo() }
             <span class="bar__title">{ title }</span>
-            if let Some(warning) = &props.warning {
-                <span class="bar__warning">{ warning }</span>
-            } else if let Some(subtitle) = &props.subtitle {
+            if let Some(subtitle) = &props.subtitle {
                 <span class="bar__subtitle">{ subtitle }</span>
             }
             { icon(Sign::Unfold) }

@@ -30,9 +30,6 @@ pub struct Props {
     /// A lesson's own entries for the bar's menu. Without any, the bar has no menu.
     #[prop_or_default]
     pub more: Option<Html>,
-    /// A warning about what is deliberately broken in the lesson.
-    #[prop_or_default]
-    pub warning: Option<AttrValue>,
     /// The course that the page is of, as the query of its address; see [`crate::homework::course`].
     #[prop_or_default]
     pub course: Option<AttrValue>,

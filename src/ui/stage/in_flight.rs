@@ -18,7 +18,7 @@ const LINE_EM: f64 = 1.85;
 const ROW_PADDING_EM: f64 = 3.0;
 /// The width of the button for the other rows.
 const MORE_EM: f64 = 3.4;
-/// More rows than this would cover too much, and are shown only on request.
+/// More rows than this are shown only on request, except on a phone, whose stage has little room for labels.
 const UNFOLDED_MAX: usize = 8;
 
 #[derive(Properties, PartialEq)]
@@ -53,7 +53,8 @@ pub fn InFlight(props: &Props) -> Html {
     let hidden: usize = props.rows[fitting..].iter().map(|row| row.messages.len()).sum();
     let is_measured = size.x > 0.0;
     let overflows = is_measured && (hidden > 0 || is_truncated);
-    let is_open = open_override.unwrap_or(props.unfolds && overflows && props.rows.len() <= UNFOLDED_MAX);
+    let is_open =
+        open_override.unwrap_or(props.unfolds && overflows && (is_phone() || props.rows.len() <= UNFOLDED_MAX));
     let shown = if is_open { &props.rows[..] } else { &props.rows[..fitting] };
 
     // Pause while a row has keyboard focus: delivering its messages would remove the row and lose the focus.

@@ -3,13 +3,25 @@
 use super::pick::{self, Pick};
 use crate::ui::browser::focus::focus;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent};
+use web_sys::{Element, KeyboardEvent, MouseEvent};
 
 /// The thing that an event happened on.
 pub fn picked(target: web_sys::EventTarget) -> Option<Pick> {
     let element: Element = target.dyn_into().ok()?;
     let item = element.closest("[data-pick]").ok()??;
     pick::from_tag(&item.get_attribute("data-pick")?)
+}
+
+/// The thing that was clicked. The middle of a node belongs to it, even while a message passes over it.
+pub fn clicked(event: &MouseEvent) -> Option<Pick> {
+    let (top, (x, y)) = (picked(event.target()?)?, (f64::from(event.client_x()), f64::from(event.client_y())));
+    let is_in_middle = |pick: &Pick| {
+        let area = element_of(*pick).filter(|_| matches!(pick, Pick::Node(_))).map(|it| it.get_bounding_client_rect());
+        let is_near = |at: f64, start: f64, length: f64| (at - start - length / 2.0).abs() < length / 4.0;
+        area.is_some_and(|it| is_near(x, it.x(), it.width()) && is_near(y, it.y(), it.height()))
+    };
+    let below = web_sys::window()?.document()?.elements_from_point(x as f32, y as f32);
+    below.iter().filter_map(|it| picked(it.dyn_into().ok()?)).find(is_in_middle).or(Some(top))
 }
 
 /// Whether an event happened within an element that matches a selector.

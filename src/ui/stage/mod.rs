@@ -231,7 +231,7 @@ impl Component for Stage {
         let hinted = self.hinted.map(Pick::Node);
         let on_click = ctx.link().callback(move |event: MouseEvent| {
             let on_hint = hinted.filter(|_| keys::is_within(&event, ".coach"));
-            StageMsg::Click(on_hint.or_else(|| event.target().and_then(keys::picked)))
+            StageMsg::Click(on_hint.or_else(|| keys::clicked(&event)))
         });
         let pointer = ctx.link().callback(StageMsg::Pointer);
         let on_key = props.on_pick.filter_reform(move |event| keys::on_key(event, space_opens));

@@ -56,7 +56,7 @@ export default {
     await skipTo(page, '.predict');
     await tabTo(page, '.predict__options button');
     await page.keyboard.press('Enter');
-    await hasFocus(page, '.predict__go');
+    await hasFocus(page, '.story__onward');
     assert.deepEqual(await findings(page), []);
     assert.equal(await lesson.onward('Enter'), 'leader');
     await hasFocus(page, '.story__onward');

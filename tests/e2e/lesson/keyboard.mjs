@@ -238,7 +238,7 @@ export default {
       await lesson.skipTo('.predict__options');
       await press(page.locator('.predict__options button').first());
       await look('.predict__options button:enabled', 'after a question was answered');
-      await press(page.locator('.predict__go'));
+      await press(page.locator('.story__onward'));
       await look('.predict', 'after the answer was read');
       await lesson.follow('#/lesson/raft?show=variant.vote-not-persisted');
       await lesson.fastest();

@@ -187,7 +187,7 @@ export default {
     const [status, { hash }] = [await lesson.status(), await lesson.share()];
     await lesson.show('tasks');
     await page.locator('.task').first().waitFor();
-    assert.equal(await page.locator('.task--solved, .bar__warning, .pin').count(), 0);
+    assert.equal(await page.locator('.task--solved, .on-purpose, .pin').count(), 0);
     for (const comeBack of [() => lesson.show('play'), () => page.reload(), () => lesson.revisit(hash)]) {
       await comeBack();
       await page.locator('[data-role=broken]').waitFor();

@@ -35,7 +35,7 @@ async function followMistake(lesson, question) {
   const link = page.getByRole('link', { name: 'See what this mistake can break' });
   assert.match(await link.getAttribute('href'), /variant\.no-up-to-date-check/);
   await link.click();
-  await page.locator('.bar__warning').waitFor();
+  await page.locator('.on-purpose').waitFor();
   await lesson.thing('node-0').waitFor();
   await page.goBack();
   assert.equal(await shown(lesson, 1), question.id);

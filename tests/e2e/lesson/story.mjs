@@ -96,7 +96,8 @@ async function throughQuestion({ page }, labels, answer) {
   assert.equal(await next.innerText(), labels[1]);
   await answer();
   await beginsInView(page, '.predict [role=status] p');
-  await page.locator('.predict__go').click();
+  assert.equal(await page.locator('.predict > .btn').count(), 0, 'the story has one button that goes on');
+  await next.click();
   await page.locator('.predict').waitFor({ state: 'detached' });
 }
 
@@ -240,7 +241,7 @@ export default {
     const lesson = await visits.visit({ ...AT_START, path: '#/lesson/raft?show=variant.vote-not-persisted', lang: 'zh' });
     const { page } = lesson;
     assert.match(await page.locator('.on-purpose').innerText(), /故意出错：/);
-    await page.locator('.bar__warning').waitFor();
+    await page.locator('.on-purpose').waitFor();
     await lesson.fastest();
     await page.locator('.banner .btn--primary').click();
     const climax = page.locator('.climax');

@@ -349,7 +349,14 @@ export class Lesson {
   async offer(name) {
     const menu = this.page.locator('.menu');
     await menu.waitFor();
-    return menu.getByRole('button', { name, exact: typeof name === 'string' });
+    const button = menu.getByRole('button', { name, exact: typeof name === 'string' });
+    if (!(await button.count())) await this.moreActs();
+    return button;
+  }
+
+  /** Unfolds the rarer acts of the open menu, if it has any. */
+  async moreActs() {
+    for (const more of await this.page.locator('.menu [data-role=more-acts][aria-expanded=false]').all()) await more.click();
   }
 
   /** Opens the tray unless it is open, and gives it. A phone turns to `requests`, `messages`, `nodes` or `network`. */

@@ -9,7 +9,7 @@ use crate::ui::column::variants::is_taken;
 use crate::ui::model::practice::picture::Picture;
 use crate::ui::model::practice::round::{Press, Round, Turn, option_digit};
 use crate::ui::model::practice::variant_that_chooses;
-use crate::ui::model::route::LessonRoute;
+use crate::ui::model::route::{LessonRoute, WATCH};
 use crate::ui::widgets::icons::{Sign, icon};
 use practice::Choice;
 use yew::prelude::*;
@@ -138,7 +138,7 @@ impl QuestionView<'_> {
         let variant = variant_that_chooses(question, &chosen.id).filter(|it| is_taken(&tab.course, it))?;
         let route = LessonRoute { show: Some(format!("variant.{}", variant.name)), ..tab.route() };
         Some(
-            html! { <a class="btn" href={route.hash()} title={variant.label.get(question.lang)}>{ icon(Sign::Play) }{ self.strings.see_break }</a> },
+            html! { <a class="btn" href={format!("{}&{WATCH}=1", route.hash())} title={variant.label.get(question.lang)}>{ icon(Sign::Play) }{ self.strings.see_break }</a> },
         )
     }
 

@@ -53,14 +53,13 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
         player.modes().is_autoplay().then_some("lesson--alive")
     );
     let subtitle = running_track(&**player.run().borrow()).map(|story| AttrValue::Static(story.title.get(view.lang)));
-    let warning = warnings::broken_variant(view).map(|_| AttrValue::Static(view.strings.broken));
     let [picker, menu] = match late_views() {
         Some(views) => [(views.picker)(view), (views.menu)(view)],
         None => [view.loading(&[Chunk::Actions]), view.loading(&[Chunk::Actions])],
     };
     let stage = html! { <><Deferred>{ stage::stage(view) }</Deferred>{ view.late(|views| views.large_figure) }</> };
     html! {
-        <Shell {class} title={view.lesson_title()} {subtitle} {picker} more={Some(menu)} {warning} {course}
+        <Shell {class} title={view.lesson_title()} {subtitle} {picker} more={Some(menu)} {course}
             on_share={&view.on.share} presenter={player.panels().is_presenting()} on_presenter={&view.on.toggle_presenter}>
             { column::column(view) }
             { view.late(|views| views.column_cover) }

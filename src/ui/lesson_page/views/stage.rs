@@ -67,8 +67,11 @@ pub fn tool_bar(view: &View) -> Html {
 pub fn foot(view: &View) -> Html {
     let View { player, snapshot, staging, lang, on, .. } = view;
     let is_far = player.panels().is_presenting();
+    // A playground that has come to rest has its outcomes there.
+    let has_outcomes =
+        player.is_guided() && view.explanation.playground().is_some_and(|it| it.is_resting || it.is_settled);
     let needs_room_below =
-        is_far || player.is_guided() || player.overlays().is_tray_open() || player.page() != PageKind::Lesson;
+        is_far || has_outcomes || player.overlays().is_tray_open() || player.page() != PageKind::Lesson;
     let unfolds = !player.clock().is_running() && !needs_room_below;
     let has_periodic = staging.scene.messages.iter().any(|message| message.lost.is_none());
     html! {

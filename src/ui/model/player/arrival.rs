@@ -11,7 +11,7 @@ use crate::lessons::{Opening, practice, stories};
 use crate::session::{Params, Session, asked_rule};
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::{Modes, PRACTICE_TAB, READING_TAB};
-use crate::ui::model::route::{CARD, LessonRoute, PRACTICE, READ, asked, asked_story, asks_playground};
+use crate::ui::model::route::{CARD, LessonRoute, PRACTICE, READ, WATCH, asked, asked_story, asks_playground};
 use crate::ui::model::stories::task_params;
 use crate::ui::model::walk::{place_of, walk_to};
 use std::rc::Rc;
@@ -102,6 +102,9 @@ impl LessonModel {
         }
         if is_restored {
             return;
+        }
+        if route.show.is_some() && asked(address, WATCH).is_some() && !(player.platform.prefers_reduced_motion)() {
+            return self.command(Command::ReplaySharedRun);
         }
         if let Some(card) = asked(address, CARD).filter(|card| place_of(&**player.run.borrow(), card).is_none()) {
             player.outbox.notify(NoticeKind::Info, &fill(player.strings().actions().card_unknown, &[card]));

@@ -95,13 +95,21 @@ impl Picture {
     pub fn of_node(run: &dyn Session, me: NodeId, lang: Lang) -> Option<Self> {
         let perspective = Perspective::of(run, me, lang)?;
         let state = perspective.reader.own_state(me, lang);
-        let rows = Vec::from_iter(
+        let mut rows = Vec::from_iter(
             state
                 .rows
                 .iter()
                 .filter(|row| !row.value.is_empty())
                 .map(|row| Field::words(row.name, row.name, &row.value)),
         );
+        if let Some((at, name, _)) = run.timers(me, lang).into_iter().min_by_key(|(at, ..)| *at) {
+            let left = crate::session::short(at - run.status().now);
+            rows.push(Field::words(
+                "timer",
+                lang.pick("next timer", "下一个定时器"),
+                crate::i18n::say!(lang, "{name}, in {left}", "{name}，{left} 后"),
+            ));
+        }
         let role = outage(perspective.reader.power(me), lang).unwrap_or(&state.role);
         let own = own_node(perspective.reader, me, role, &fields(&rows, &[]), lang);
         let latest = perspective

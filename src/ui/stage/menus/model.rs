@@ -28,14 +28,28 @@ pub struct Menu {
 }
 
 impl Menu {
+    /// Leaves a node's menu with its requests, crash, pause and cuts, and what the task speaks of. The rest goes to `more`.
+    pub(super) fn fold_rare_acts(&mut self, task: &str, lang: Lang) {
+        if let Some(timer) = self.quick.iter().position(Quick::fires_timer).map(|index| self.quick.remove(index)) {
+            let item = Item { label: timer.label, kind: Kind::Act(timer.inputs), refused: timer.refused };
+            match self.more.iter_mut().find(|group| *group.title == words::TIMERS) {
+                Some(timers) => timers.items.insert(0, item),
+                None => self.more.push(Group { title: &words::TIMERS, items: vec![item] }),
+            }
+        }
+        self.more.splice(0..0, self.own.extract_if(.., |group| *group.title == words::LIES));
+        *self = self.clone().put_forward(task, lang);
+    }
+
     /// Moves to the front those groups of `more` whose keywords occur in the task's text.
     pub(in crate::ui) fn put_forward(mut self, task: &str, lang: Lang) -> Self {
         #[rustfmt::skip]
-        let keywords: [(&Text, [&[&str]; 2]); 4] = [
+        let keywords: [(&Text, [&[&str]; 2]); 5] = [
             (&words::CLOCK, [&["clock", "slow"], &["时钟", "变慢"]]),
             (&words::DISK, [&["disk", "next write"], &["磁盘", "写盘"]]),
             (&words::FAULTS, [&["wipe"], &["清空"]]),
-            (&words::TIMERS, [&["timer"], &["定时器", "计时器"]]),
+            (&words::TIMERS, [&["timer", "time out", "timeout"], &["定时器", "计时器", "超时"]]),
+            (&words::LIES, [&[" lie", "liar", "lying", "traitor", "misbehav", "wrong"], &["说谎", "叛徒", "异常", "错误"]]),
         ];
         let task = task.to_ascii_lowercase();
         let is_mentioned = |group: &Group| {

@@ -9,6 +9,7 @@ use crate::strings::PlayStrings;
 use crate::ui::browser::focus::focus;
 use crate::ui::model::command::Command;
 use crate::ui::stage::{Pick, element_of};
+use crate::ui::widgets::icons::{Sign, icon};
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{DomRect, Element, HtmlElement, HtmlInputElement};
@@ -27,13 +28,16 @@ pub struct PopoverProps {
 #[component]
 pub fn Popover(PopoverProps { context, pick }: &PopoverProps) -> Html {
     let node = use_node_ref();
-    use_opened(node.clone(), *pick);
     use_pressed_outside(node.clone(), context.on_close.clone());
+    let shows_more = use_state_eq(|| false);
+    // The menu grows, so it needs a new place.
+    use_effect_with((node.clone(), *pick, *shows_more), |(node, pick, _)| position_menu(node, *pick));
+    use_opened(node.clone(), *pick);
     let on_key = {
         let (node, close) = (node.clone(), context.on_close.clone());
         Callback::from(move |event: KeyboardEvent| on_key(&event, &node, &close))
     };
-    let Some(menu) = context.menu(*pick).map(|menu| menu.put_forward(context.task, context.lang)) else {
+    let Some(mut menu) = context.menu(*pick) else {
         return Html::default();
     };
     // The description may begin with the name, which the title already shows.
@@ -42,8 +46,26 @@ pub fn Popover(PopoverProps { context, pick }: &PopoverProps) -> Html {
         .strip_prefix(&[menu.title.as_str(), context.lang.pick(", ", "，")].concat())
         .unwrap_or(&menu.detail)
         .to_owned();
+    let rows = |groups: &[Group]| Html::from_iter(groups.iter().filter_map(|group| row(context, *pick, group)));
+    menu.fold_rare_acts(context.task, context.lang);
+    let (set_more, is_open) = (shows_more.setter(), *shows_more);
     let rest = match *pick {
-        Pick::Node(_) => menu.own.iter().chain(&menu.more).filter_map(|group| row(context, *pick, group)).collect(),
+        Pick::Node(node) => html! {
+            <>
+                { rows(&menu.own) }
+                <div class="menu__group">
+                    if context.offers_see_as {
+                        <button type="button" class="btn" data-role="see-as" onclick={context.on.reform(move |_| Command::SeeAsNode(Some(node)))}>
+                            { PlayStrings::of(context.lang).see_as }
+                        </button>
+                    }
+                    <button type="button" class="btn" data-role="more-acts" aria-expanded={is_open.to_string()} onclick={move |_| set_more.set(!is_open)}>
+                        { context.lang.pick("More", "更多") }{ icon(Sign::Unfold) }
+                    </button>
+                </div>
+                if is_open { { rows(&menu.more) } }
+            </>
+        },
         Pick::Link(a, b) => html! { <LinkControls context={context.clone()} {a} {b} /> },
         Pick::Message(_) => Html::default(),
     };
@@ -57,13 +79,6 @@ pub fn Popover(PopoverProps { context, pick }: &PopoverProps) -> Html {
             </header>
             <div class="menu__quick">{ context.usual_acts(&menu) }</div>
             { rest }
-            if let (Pick::Node(node), true) = (*pick, context.offers_see_as) {
-                <div class="menu__group">
-                    <button type="button" class="btn" data-role="see-as" onclick={context.on.reform(move |_| Command::SeeAsNode(Some(node)))}>
-                        { PlayStrings::of(context.lang).see_as }
-                    </button>
-                </div>
-            }
         </div>
     }
 }
@@ -80,11 +95,10 @@ fn row(context: &MenuContext, pick: Pick, group: &Group) -> Option<Html> {
     })
 }
 
-/// Places a menu and focuses its first act when it opens, and gives the focus back when it closes.
+/// Focuses a menu's first act when it opens, and gives the focus back when it closes.
 #[hook]
 fn use_opened(node: NodeRef, pick: Pick) {
     use_effect_with(pick, move |pick| {
-        position_menu(&node, *pick);
         // Control 0 is the close button.
         if let Some(menu) = node.cast::<HtmlElement>()
             && let Some(first) = controls(&menu).get(1)

@@ -26,6 +26,12 @@ pub struct Quick {
     pub refused: Option<String>,
 }
 
+impl Quick {
+    pub(super) fn fires_timer(&self) -> bool {
+        matches!(self.inputs[..], [Input::FireTimer(..)])
+    }
+}
+
 const CRASH: &str = "M13 3.5 6 13.5h5.5l-.5 7 7-10h-5.5z";
 const RESTART: &str = "M12 3.5v8M7.2 6.5a7 7 0 1 0 9.6 0";
 const PAUSE: &str = "M8.5 6v12M15.5 6v12";
