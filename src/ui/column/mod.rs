@@ -30,6 +30,7 @@ use crate::ui::browser::settings::{Prefs, use_prefs};
 use crate::ui::model::command::Command;
 pub use crate::ui::model::modes::{BUILD_TAB, MEASURE_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::modes::{PLAY_TAB, PRACTICE_TAB, READING_TAB};
+use crate::ui::model::player::task_end::TaskEnd;
 use crate::ui::site::progress::keep_solved;
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use conditions::ConditionsQuery;
@@ -119,6 +120,9 @@ pub struct Props {
     /// The task that the reader works on.
     #[prop_or_default]
     pub task: Option<AttrValue>,
+    /// What has solved that task.
+    #[prop_or_default]
+    pub evidence: Option<Rc<TaskEnd>>,
     /// Whether the reader has acted on their task, or has the tray open.
     #[prop_or_default]
     pub is_at_work: bool,
@@ -137,7 +141,6 @@ pub struct Props {
 pub fn StoryColumn(props: &Props) -> Html {
     let prefs = use_prefs();
     let strings = prefs.strings();
-    use_save_solved(props);
     let bar = tabs(props.lesson, prefs.lang());
     let ids = Vec::from_iter(bar.iter().map(|tab| tab.id));
     // A sub-tab selects its parent in the bar.
@@ -167,6 +170,7 @@ pub fn StoryColumn(props: &Props) -> Html {
             <Tabs label={strings.story} tabs={bar} selected={index} {on_select}>
                 { content }
             </Tabs>
+            { PROGRESS_SLOT.get().map(|progress| (progress.solved_line)(props)) }
         </div>
     }
 }
@@ -210,30 +214,32 @@ fn course_line(strings: &Strings, course: &Part) -> Html {
 
 /// What the column does with the reader's progress. It comes with the chunk `actions`.
 pub struct Progress {
-    save_solved: fn(&Strings, &Props),
+    solved_line: fn(&Props) -> Html,
     after: fn(&Props) -> After,
 }
 
 /// Filled by the chunk `actions`.
 pub(in crate::ui) static PROGRESS_SLOT: Slot<Progress> = Slot::new();
 
-pub(crate) static PROGRESS: Progress = Progress { save_solved, after };
+pub(crate) static PROGRESS: Progress =
+    Progress { solved_line: |props| html! { <SolvedLine ..props.clone() /> }, after };
 
-/// Saves the solved tasks whenever they change.
-#[hook]
-fn use_save_solved(props: &Props) {
+/// Saves the solved tasks whenever they change, and shows a line on those that were last solved by the way.
+#[component]
+fn SolvedLine(props: &Props) -> Html {
+    let line = use_state_eq(|| None);
+    let set_line = line.setter();
     let (strings, props) = (use_prefs().strings(), props.clone());
     let earns_credit = tasks::counts(&props);
     use_effect_with((props.tasks.clone(), earns_credit), move |(_, earns_credit)| {
         // Watching a solution solves nothing.
-        if let Some(progress) = PROGRESS_SLOT.get().filter(|_| *earns_credit) {
-            (progress.save_solved)(strings, &props);
-        }
+        set_line.set(if *earns_credit { save_solved(strings, &props) } else { None });
     });
+    html! { <div role="status">if let Some(line) = &*line { <p class="story-column__solved">{ line }</p> }</div> }
 }
 
-/// Saves the tasks that the run solves and announces the newly solved ones.
-fn save_solved(strings: &Strings, props: &Props) {
+/// Saves the tasks that the run solves. Returns a line on the newly solved ones, except one that has its own card.
+fn save_solved(strings: &Strings, props: &Props) -> Option<String> {
     let (lesson, prose, tasks, on) = (props.lesson, props.prose, &props.tasks, &props.on);
     let link = props.link.clone();
     let (newly_solved, is_saved) = keep_solved(lesson, tasks, &link);
@@ -247,15 +253,13 @@ fn save_solved(strings: &Strings, props: &Props) {
             }
         });
     }
-    // Only the last notice stays visible, so announce the current task last.
-    let is_current = |id: &&&str| props.task.as_deref() == Some(**id);
-    for id in newly_solved.iter().filter(|id| !is_current(id)).chain(newly_solved.iter().filter(is_current)) {
-        let title = prose.title(&format!("task.{id}"));
-        on.emit(Command::NotifySuccess(fill(strings.actions().task_solved_now, &[&title])));
-    }
     if !is_saved && !HAS_WARNED_OF_STORAGE.replace(true) {
         on.emit(Command::Warn(strings.actions().unkept));
     }
+    let has_card = |id: &str| props.tab == TASKS_TAB && props.task.as_deref() == Some(id);
+    let titles =
+        Vec::from_iter(newly_solved.iter().filter(|id| !has_card(id)).map(|id| prose.title(&format!("task.{id}"))));
+    (!titles.is_empty()).then(|| fill(strings.actions().task_solved_now, &[&titles.join(" · ")]))
 }
 
 /// What the end of the story offers.

@@ -26,6 +26,7 @@ use crate::ui::site::progress::{self, may_go as storage_warning};
 use yew::prelude::*;
 
 static OPEN_LEVEL: Text = Text::new("Open this level", "打开这一关");
+static NEXT_TASK: Text = Text::new("Next: {0}", "下一个任务：{0}");
 static WRITE: Text = Text::new("Write it in Python: ", "用 Python 实现：");
 static TASKLESS: Text = Text::new(
     "Runs of this story solve no task. Choose a task below: it begins a run of its own.",
@@ -104,7 +105,7 @@ pub fn TasksPanel(props: &Props) -> Html {
             }
             { progress::frame_warning("notice", lang) }
             if let Some(task) = current_task.first() {
-                <ol>{ card(task) }</ol>
+                <ol>{ if solves(task) { ending(lang, props, task, next_task(props, task.id, &is_solved)) } else { card(task) } }</ol>
                 <div class="tasks__account">{ props.play.clone() }</div>
                 // The key makes the list collapse again when the task changes.
                 <>{ for [html! {
@@ -117,6 +118,34 @@ pub fn TasksPanel(props: &Props) -> Html {
                 { list }
             }
         </div>
+    }
+}
+
+/// The first unsolved task after this one, going round. Rules and levels have pages of their own.
+fn next_task(props: &Props, current: &str, is_solved: &dyn Fn(&TaskView) -> bool) -> Option<&'static str> {
+    let later = props.tasks.iter().skip_while(|task| task.id != current);
+    let mut open = later.chain(props.tasks.iter()).filter(|task| !is_solved(task)).map(|task| task.id);
+    open.find(|id| asked_rule(id).is_none() && !is_level(id))
+}
+
+/// The card of the current task, once this run has solved it.
+fn ending(lang: Lang, props: &Props, task: &TaskView, next: Option<&'static str>) -> Html {
+    let (strings, id) = (Strings::of(lang), task.id);
+    let title = |id: &str| props.prose.title(&format!("task.{id}"));
+    let evidence = props.evidence.as_ref().map(|it| lang.pick(&it[0], &it[1])).filter(|lines| !lines.is_empty());
+    html! {
+        <li key={id} class="task task--solved task--asked task--ended" data-id={id} aria-current="true" tabindex="-1">
+            <h2>{ fill(strings.actions().task_solved_now, &[&title(id)]) }</h2>
+            if let Some(lines) = evidence { <ul>{ for lines.iter().map(|line| html! { <li>{ line }</li> }) }</ul> }
+            <p class="task__fit">
+                <button type="button" class="btn" data-role="hand-in" onclick={props.on.reform(move |_| Command::HandIn(id))}>{ strings.more().hand_in_open }</button>
+                if let Some(next) = next {
+                    <button type="button" class="btn btn--primary" data-role="next-task" onclick={props.on.reform(move |_| Command::StartTask(next))}>
+                        { fill(NEXT_TASK.get(lang), &[&title(next)]) }
+                    </button>
+                }
+            </p>
+        </li>
     }
 }
 

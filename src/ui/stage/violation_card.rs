@@ -1,6 +1,6 @@
 //! The violation card: when a property breaks, the stage explains what happened before anything else continues.
 
-use crate::i18n::{Lang, Text, fill};
+use crate::i18n::Lang;
 use crate::session::PropertyView;
 use crate::sim::{NodeId, RecordId};
 use crate::strings::Strings;
@@ -9,8 +9,6 @@ use crate::ui::model::player::violation::{FailedProperty, headline};
 use crate::ui::widgets::icons::{Sign, icon};
 use std::rc::Rc;
 use yew::prelude::*;
-
-static SOLVED: Text = Text::new("Task solved. {0}", "任务完成。{0}");
 
 /// A property that has just broken.
 #[derive(Clone, PartialEq, Debug)]
@@ -52,24 +50,14 @@ impl From<FailedProperty> for Violation {
 
 /// A card showing the property that has just broken and the reader's options.
 pub fn violation_card(strings: &Strings, violation: &Violation, on: &Callback<Command>) -> Html {
-    card(strings, violation, false, on)
-}
-
-/// The card for a violation that has solved a task.
-pub(in crate::ui) fn solved_card(lang: Lang, violation: &Violation, on: &Callback<Command>) -> Html {
-    let name = fill(SOLVED.get(lang), &[&violation.name]).into();
-    card(Strings::of(lang), &Violation { name, ..violation.clone() }, true, on)
-}
-
-fn card(strings: &Strings, violation: &Violation, is_solved: bool, on: &Callback<Command>) -> Html {
     let button = |class: &'static str, words: &'static str, command: Command| {
         html! {
             <button type="button" {class} onclick={on.reform(move |_: MouseEvent| command.clone())}>{ words }</button>
         }
     };
     html! {
-        <section class={if is_solved { "climax climax--solved" } else { "climax" }} tabindex="-1" aria-labelledby="climax-name">
-            { icon(if is_solved { Sign::Holds } else { Sign::Violated }) }
+        <section class="climax" tabindex="-1" aria-labelledby="climax-name">
+            { icon(Sign::Violated) }
             <div class="climax__words">
                 <h2 id="climax-name">{ &violation.name }</h2>
                 <p>{ &violation.sentence }</p>

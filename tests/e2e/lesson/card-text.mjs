@@ -74,7 +74,7 @@ async function chargeTwiceFromSetUp(lesson) {
   // While the tool Drop is chosen, a message waits halfway along its link.
   await lesson.skip(1_000);
   await page.locator(reply).click({ force: true });
-  await lesson.skipTo('.climax');
+  await lesson.skipTo('.task--ended');
   assert.match(await solved(page), /charged-twice/);
 }
 

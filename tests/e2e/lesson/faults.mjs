@@ -63,7 +63,7 @@ async function crashesAndRestarts(lesson, leader) {
 /** A timer fired by hand starts an election, and Why? says so. */
 async function firesTimer(lesson) {
   await lesson.thing('node-2').press('Enter');
-  await lesson.page.locator('.menu__quick').getByRole('button', { name: 'Time out now' }).click();
+  await (await lesson.offer('Time out now')).click();
   const state = await lesson.state();
   assert.equal(state.S3.role, 'candidate');
   await lesson.tab('Events').click();
@@ -109,8 +109,9 @@ export default {
     await lesson.play();
     await lesson.skipTo('.node--down');
     await lesson.skipTo('.timeline .mark--fault');
-    await lesson.skipTo('.notice');
-    await lesson.page.getByText(/Task solved:/).first().waitFor();
+    await lesson.skipTo('.story-column__solved');
+    assert.match(await lesson.page.innerText('.story-column__solved'), /^Task solved:/);
+    assert.equal(await lesson.page.locator('.notice').count(), 0);
     await lesson.pause();
     await lesson.tab('Tasks').click();
     const solved = lesson.page.locator('.task--solved');

@@ -43,6 +43,8 @@ async function liesOnlyAmongGenerals(lesson) {
     if (!hasLies) await (await storiesInPicker(lesson)).nth(1).click();
     await lesson.loaded();
     await lesson.thing('node-1').press('Enter');
+    await page.locator('.menu').waitFor();
+    await lesson.moreActs();
     assert.equal(/Make it misbehave/.test(await page.textContent('.menu')), hasLies);
     await page.keyboard.press('Escape');
   }

@@ -26,6 +26,16 @@ export default {
     assert.deepEqual(await box(), before);
     assert.deepEqual(await findings(page), []);
 
+    const { x, y, width, height } = await lesson.thing('node-2').boundingBox();
+    const middle = { x: x + width / 2, y: y + height / 2 };
+    await page.locator('[data-pick^=message]').last().evaluate((message, { x, y }) => {
+      const box = message.getBoundingClientRect();
+      message.style.translate = `${x - box.x - box.width / 2}px ${y - box.y - box.height / 2}px`;
+    }, middle);
+    await page.touchscreen.tap(middle.x, middle.y);
+    assert.equal(await page.innerText('.menu h2'), 'S3', 'a message does not hide the middle of a node');
+    await page.tap('.menu__close');
+
     await page.tap(ROW);
     await page.locator('.tray__acts').getByRole('button', { name: 'Drop' }).tap();
     assert.equal(await page.innerText('[data-role=last-act]'), 'You dropped 4 messages');

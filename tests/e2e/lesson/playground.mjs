@@ -161,7 +161,9 @@ export default {
     const lesson = await open(visits, '#/lesson/paxos?play=1', { ...PHONE, calm: true });
     const { page } = lesson;
     await lesson.menu('node-3', 'Crash');
-    const places = async () => [await page.locator(SHOWN_SIDE).boundingBox(), await page.locator(OTHER_SIDE).boundingBox()];
+    // While the outcomes agree, each is as wide as its text.
+    const place = async (side) => ({ ...(await page.locator(side).boundingBox()), width: undefined });
+    const places = async () => [await place(SHOWN_SIDE), await place(OTHER_SIDE)];
     const before = await places();
     await page.locator('[data-role=idle]', { hasText: 'Press “Let P1 claim the seat”' }).waitFor();
     await page.locator(NEXT).click();

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { findings } from '../site/access.mjs';
 import { AT_START, LAPTOP, PHONE } from '../support/browser.mjs';
 import { netsplit } from '../support/cli.mjs';
+import { addStyle } from '../support/lesson.mjs';
 import { overflow, tooSmall } from './phone.mjs';
 
 const FEEDBACK = '.practice__feedback';
@@ -76,6 +77,8 @@ export default {
     const question = questions('retry', '--kind', 'charged').find(({ twin }) => twin);
     const lesson = await visits.visit({ ...PHONE, calm: true, path: question.page });
     const { page } = lesson;
+    // A phone's own typeface may be much wider than the usual one.
+    await addStyle(page, ':root { --sans: "DejaVu Sans", Verdana, sans-serif !important; }');
     assert.equal(await shown(lesson, 1), question.id);
     for (const part of ['[data-role=picker] > button', '#tab-story', '#tab-play', '#tab-practice', '#tab-tasks', '[data-role=menu] > button']) {
       assert.ok(await lesson.inView(part), part);
@@ -96,7 +99,7 @@ export default {
     await page.locator(FEEDBACK).waitFor();
     await ready(lesson);
     // The animation stands still, so that a slow machine cannot turn the double tap into two single ones.
-    await page.addStyleTag({ content: '.practice.practice.practice { animation-play-state: paused !important; }' });
+    await addStyle(page, '.practice.practice.practice { animation-play-state: paused !important; }');
     await page.tap('.practice__next');
     await page.getByText('第 2 题').waitFor();
     const option = page.locator('[data-option]').first();
@@ -138,6 +141,7 @@ export default {
       assert.notEqual(await shown(lesson, place), first);
       await press(lesson, 'PageDown');
       await page.locator(FEEDBACK).waitFor();
+      await ready(lesson);
       assert.ok(await lesson.inView(FEEDBACK));
     }
     await press(lesson, 'PageDown');

@@ -133,14 +133,14 @@ async function choosesBeside(lesson) {
   await lesson.closeTray();
 }
 
-/** Notices cover nothing that one may need, two at a time. The run must have a leader, and gets a second branch. */
+/** A notice covers nothing that one may need. The run must have a leader, and gets a second branch. */
 async function notifiesBeside(lesson) {
   const { page } = lesson;
   await lesson.menu((await lesson.leader()).id, 'Crash');
   while ((await page.getByText(/Task solved:/).count()) === 0) await lesson.next();
   await toStart(lesson);
   await lesson.menu('node-0', 'Crash');
-  await page.locator('.notice').nth(1).waitFor({ state: 'attached' });
+  await page.locator('.notice').first().waitFor({ state: 'attached' });
   await coversNothing(page, '.notices', '.lesson__controls, .stage, .tools, .tabs__tab, .story__drive, .play__acts button');
   const free = await page.getByRole('slider', { name: 'Timeline' }).evaluate((track) => {
     const { x, width, bottom } = track.getBoundingClientRect();

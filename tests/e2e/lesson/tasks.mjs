@@ -35,11 +35,10 @@ async function solvesByViolation(lesson) {
   await page.locator(TASK).waitFor();
   assert.match(await page.textContent('.nodes'), /Lamport clock/);
   await lesson.menu('node-0', /pay B2/i);
-  await lesson.skipTo('.climax');
-  assert.match(await page.innerText('.climax h2'), /^Task solved/);
-  const handIn = await page.locator(TASK).getByText('Hand in').boundingBox();
-  const [card, dock] = await Promise.all(['.climax', '.lesson__controls'].map((it) => page.locator(it).boundingBox()));
-  assert.ok(card.y + card.height <= handIn.y && handIn.y + handIn.height <= dock.y);
+  await lesson.skipTo('.task--ended');
+  assert.match(await page.innerText('.task--ended'), /^Task solved: .*\n.*Lamport/s);
+  assert.equal(await page.locator('.climax, .stage--broken, .news .notice, [data-playing=true]').count(), 0);
+  for (const role of ['hand-in', 'next-task']) assert.ok(await lesson.inView(`${TASK} [data-role=${role}]`), role);
   assert.ok(await page.getByRole('slider', { name: 'Timeline' }).isVisible());
 }
 
@@ -136,6 +135,7 @@ export default {
     await lesson.menu('node-1', 'Pause');
     await page.locator('.node--paused').waitFor();
     await turnTo(lesson, 'two-believe');
+    await page.click('.task--asked .task__hint summary');
     await lesson.thing('node-2').click();
     assert.ok(await lesson.inView('.menu .amount:has-text("Clock rate")'));
     await lesson.follow('#/lesson/redundancy?task=break-room');

@@ -52,7 +52,8 @@ export default {
     await page.locator('[data-role=replace]').first().click();
     await page.locator('[data-role=saved]', { hasText: 'as a draft' }).waitFor();
     assert.ok((await questions.allTextContents()).filter((text) => !texts.includes(text)).length >= 2);
-    const rows = (address) => new URLSearchParams(address.split('?').pop()).get('q').split(',');
+    // A row is a lesson, a kind and a moment for each version, and then those of versions that were left out.
+    const rows = (address) => new URLSearchParams(address.split('?').pop()).get('q').split(',').map((row) => row.split('.', 4).join());
     assert.equal(rows(page.url()).filter((row) => !rows(link).includes(row)).length, 1);
     await page.evaluate(() => { location.hash = '#/teach/courses'; });
     await page.reload();

@@ -10,7 +10,7 @@ use crate::ui::model::modes::{PLAY_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::player::cards;
 use crate::ui::model::prose::Prose;
 use crate::ui::model::route::LessonRoute;
-use crate::ui::stage::violation_card::{Violation, solved_card, violation_card};
+use crate::ui::stage::violation_card::{Violation, violation_card};
 use kit::session::Playable;
 use web_sys::Element;
 use yew::prelude::*;
@@ -70,7 +70,7 @@ fn tabs(view: &View, prose: Prose) -> Html {
         <StoryColumn lesson={run.about().id} title={view.lesson_title()} {prose} course={player.course().cloned()}
             story={snapshot.cards.clone()} way={cards::playback_state(player)} showing={cards::showing(player)}
             prediction={snapshot.question.clone().filter(|_| player.questions().is_shown())}
-            tasks={snapshot.tasks.clone()} {task} {conditions} is_at_work={player.can_undo() || player.overlays().is_tray_open()}
+            tasks={snapshot.tasks.clone()} {task} evidence={snapshot.task_end.clone()} {conditions} is_at_work={player.can_undo() || player.overlays().is_tray_open()}
             specs={Specs(run.param_specs())} params={run.params().clone()} seed={run.seed()} link={&view.queries.link}
             own={modes.shown().is_own() && !modes.is_autoplay()} watched={modes.shown().watched().map(str::to_owned)}
             tab={modes.tab()} is_presenting={player.panels().is_presenting()} {play} on={&on.command} offers_replay_without={cards::offered_replay_without(player).is_some()} />
@@ -126,9 +126,5 @@ pub fn cover(view: &View) -> Option<Html> {
 
 fn violation(view: &View) -> Option<Html> {
     let violation = Violation::from(view.snapshot.violation.clone()?);
-    let solves_task = view.snapshot.tasks.iter().any(|task| task.solved == Some(view.snapshot.status.step));
-    if solves_task && view.player.modes().tab() == TASKS_TAB {
-        return Some(solved_card(view.lang, &violation, &view.on.command));
-    }
     Some(violation_card(view.strings, &violation, &view.on.command))
 }

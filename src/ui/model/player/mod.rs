@@ -29,6 +29,7 @@ mod skip;
 mod snapshot;
 mod story;
 mod switching;
+pub mod task_end;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod violation;

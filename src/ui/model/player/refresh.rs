@@ -7,7 +7,7 @@ use super::outbox::Effect;
 use super::overlays::Overlay;
 use super::snapshot::set_if_changed;
 use super::violation::FailedProperty;
-use super::{PageKind, RunPlayer, cards, switching};
+use super::{PageKind, RunPlayer, cards, switching, task_end};
 use crate::session::{Drive, EventKind, Session, short};
 use crate::sim::{Input, MessageFault};
 use crate::ui::model::focus::{after_card, before_card};
@@ -27,6 +27,9 @@ impl RunPlayer {
     /// it mid-command only between changing the run and reading either, as `cards::*` and `situation` do.
     pub fn refresh(&mut self) {
         refresh_panels(self);
+        if task_end::notice(self) {
+            refresh_panels(self);
+        }
         refresh_interruptions(self);
         announce_latest_event(self);
         self.refresh_stage();
@@ -106,7 +109,9 @@ fn refresh_interruptions(player: &mut RunPlayer) {
 }
 
 fn violation(player: &RunPlayer, run: &dyn Session) -> Option<FailedProperty> {
-    if player.clock.is_running() || !player.stops_at_violations {
+    // The task's own card tells of a violation that solves it.
+    let solves_task = task_end::solved(player).is_some_and(|(_, step)| step == run.status().step);
+    if player.clock.is_running() || !player.stops_at_violations || solves_task {
         return None;
     }
     let node_of = |record| run.why(record, player.lang).last()?.node;

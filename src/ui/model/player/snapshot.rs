@@ -33,6 +33,8 @@ pub struct Snapshot {
     pub branches: Rc<Vec<BranchInfo>>,
     pub properties: Rc<[PropertyView]>,
     pub cards: Rc<[StoryView]>,
+    /// Set once the current task is solved.
+    pub task_end: Option<Rc<super::task_end::TaskEnd>>,
     /// The course's tasks. One counts as solved only if that was the learner's own work.
     pub tasks: Rc<[TaskView]>,
     /// The request that has a button of its own.
@@ -48,6 +50,7 @@ pub struct Snapshot {
 impl Snapshot {
     pub(super) fn empty(status: Status) -> Self {
         Self {
+            task_end: None,
             status,
             staging: Rc::default(),
             in_flight: Rc::default(),

@@ -31,7 +31,8 @@ impl Menu {
     /// Leaves a node's menu with its requests, crash, pause and cuts, and what the task speaks of. The rest goes to `more`.
     pub(super) fn fold_rare_acts(&mut self, task: &str, lang: Lang) {
         if let Some(timer) = self.quick.iter().position(Quick::fires_timer).map(|index| self.quick.remove(index)) {
-            let item = Item { label: timer.label, kind: Kind::Act(timer.inputs), refused: timer.refused };
+            let label = if timer.label == words::FIRE.get(lang) { timer.hint } else { timer.label };
+            let item = Item { label, kind: Kind::Act(timer.inputs), refused: timer.refused };
             match self.more.iter_mut().find(|group| *group.title == words::TIMERS) {
                 Some(timers) => timers.items.insert(0, item),
                 None => self.more.push(Group { title: &words::TIMERS, items: vec![item] }),

@@ -234,6 +234,23 @@ fn skip_solves_a_task_that_lacks_only_time() {
 }
 
 #[test]
+fn a_fast_run_stops_once_at_the_step_that_solves_its_task() {
+    let page = &mut Page::open("#/lesson/raft?task=two-terms");
+    page.press("fastest");
+    play_until(page, |player| leader(player).is_some());
+    inject(page, Input::node(leader(page.player()).unwrap(), NodeFault::Crash));
+    play_until(page, |player| player.snapshot.task_end.is_some());
+    let player = page.player();
+    let solved = player.snapshot.tasks.iter().find(|task| task.id == "two-terms").unwrap().solved;
+    assert_eq!((solved, player.snapshot.status.in_past), (Some(player.snapshot.status.step), false));
+    assert!(
+        !player.clock.is_running() && player.snapshot.task_end.as_ref().unwrap().iter().all(|lines| lines.len() == 2)
+    );
+    let player = page.press("run, frames 20");
+    assert!(player.clock.is_running() && Some(player.snapshot.status.step) > solved);
+}
+
+#[test]
 fn a_task_that_was_set_up_begins_with_the_first_act() {
     let mut page = Page::open("#/lesson/heartbeat");
     assert!(!page.press("tab tasks, task patience").clock.is_running());
