@@ -29,11 +29,11 @@ fn assert_concludes(lesson: &str, rows: &[(&str, &str, u64, &str)]) {
 #[rustfmt::skip]
 fn retry() {
     assert_concludes("retry", &[
-        ("crash S; request C1 pay 5", "", 5_000, "The backup holds the payment"),
+        ("crash S; request C1 pay 5", "", 5_000, "the backup holds a payment"),
         ("request C1 pay 5", "pay 5", 1, "no answer yet"),
         ("request C1 pay 5", "pay 5", 2_000, "succeeded, because the client asked again"),
         ("request C1 pay 5", "receipt", 2_000, "the key kept the service from charging twice"),
-        ("partition S | B,L,C1; request C1 pay 5", "", 5_000, "until the service answers"),
+        ("partition S | B,L,C1; request C1 pay 5", "", 5_000, "until one comes"),
         ("heal all", "", 5_000, "charged, because the backup kept it"),
         ("cut S>C1; request C1 pay 5", "", 3_000, "Attempt 1 was charged, but no receipt came in time. The key made the backup's copy harmless"),
         ("partition C1 | S,B,L; request C1 pay 5", "", 20_000, "The request failed"),

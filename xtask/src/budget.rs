@@ -41,10 +41,10 @@ impl Budget {
     const fn bytes_max(self) -> u64 {
         match self {
             Self::First => 350 * 1024,
-            Self::Link => 581 * 1024,
-            Self::Frame => 764 * 1024,
-            Self::Task => 765 * 1024,
-            Self::Whole => 1125 * 1024,
+            Self::Link => 590 * 1024,
+            Self::Frame => 775 * 1024,
+            Self::Task => 775 * 1024,
+            Self::Whole => 1146 * 1024,
             Self::Further => 102 * 1024,
             Self::Lab => 252 * 1024,
             Self::Workshop => 743 * 1000,

@@ -124,7 +124,7 @@ fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
             say!(lang, "S{id} answers again, and is a member.", "S{id} 恢复了应答，现在是成员。")
         }
         Note::Suspects(id) if !is_member(id) => {
-            say!(lang, "S{id} was silent, so other nodes own its keys.", "S{id} 没有应答，它的键改归其他节点。")
+            say!(lang, "S{id} was silent, so the ring goes on without it.", "S{id} 没有应答，所以现在的环里没有它。")
         }
         _ => return None,
     })

@@ -100,7 +100,10 @@ fn after_retry(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<Conclusion> {
         "{who} gave up ballot {first} because {why}. Its ballot {later} followed: {count} of {all} acceptors voted for {value}{source}.",
         "{who} 因{why}而放弃了提案 {first}。随后它发起提案 {later}：{all} 个接受者中有 {count} 个接受了{value}{source}。"
     );
-    Some(Conclusion::new(sentence, &[failure]))
+    let conclusion = Conclusion::new(sentence, &[failure]);
+    let is_unaware = aftermath.notes().any(|(_, note)| matches!(note, Note::TimedOut { ballot } if *ballot == later));
+    let unaware = say!(lang, "{who} did not hear enough of these votes in time.", "{who} 没能及时收到足够多的这些票。");
+    Some(if is_unaware { conclusion.then(&unaware, lang) } else { conclusion })
 }
 
 /// Explains the choice by the first reason that applies: enough promises despite a dropped message, a rival that

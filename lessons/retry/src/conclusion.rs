@@ -72,8 +72,8 @@ impl Payment {
         let sentence = match (caller, self.repeat.map(|(_, caller)| caller)) {
             (Caller::Backup, _) => say!(
                 lang,
-                "The affected payment is charged, because the backup kept it until the service answered.",
-                "受影响的那笔付款已完成，因为备用节点一直保存着它，直到服务答复。"
+                "The last delayed payment is charged, because the backup kept it until the service answered.",
+                "最后一笔被耽误的付款已完成，因为备用节点一直保存着它，直到服务答复。"
             ),
             (Caller::Attempt(attempt), Some(Caller::Backup)) => say!(
                 lang,
@@ -118,13 +118,22 @@ impl Payment {
 /// What has become of the only client's latest request that needed a retry or failed. The present state comes first.
 fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<Conclusion> {
     let world = aftermath.world;
-    if let Some(kept) = world.slot(BACKUP)?.disk.kept.first().filter(|_| runs(world, BACKUP)) {
-        let holds = lang.pick(
-            "The backup holds the payment, and keeps sending it until the service answers.",
-            "备用节点保存着这笔付款，会不断转交，直到服务答复。",
-        );
-        let charge = Payment::of(aftermath, kept.id.sequence).unnoticed_charge(lang);
-        return Some(charge.map_or_else(|| holds.to_owned().into(), |charge| charge.then(holds, lang)));
+    let kept = &world.slot(BACKUP)?.disk.kept;
+    if let Some(oldest) = kept.first().filter(|_| runs(world, BACKUP)) {
+        let holds = match kept.len() {
+            1 => say!(
+                lang,
+                "The client got no receipt, so the backup holds a payment, and sends it until one comes.",
+                "客户端没有拿到收据，所以备用节点保存着一笔付款，会不断转交，直到收到收据。"
+            ),
+            count => say!(
+                lang,
+                "The client got no receipts, so the backup holds {count} payments, and sends each until one comes.",
+                "客户端没有拿到收据，所以备用节点保存着 {count} 笔付款，会不断转交，直到每笔都收到收据。"
+            ),
+        };
+        let charge = Payment::of(aftermath, oldest.id.sequence).unnoticed_charge(lang);
+        return Some(charge.map_or_else(|| holds.clone().into(), |charge| charge.then(&holds, lang)));
     }
     let client = world.node(FIRST_CLIENT)?.client()?;
     if is_open(client) {

@@ -38,7 +38,7 @@ pub fn tasks() -> Vec<Task<Retry>> {
             it.storm_since.is_some() => ("a fault was caused, and all is repaired", "制造过故障，且已全部修复");
             goodput_percent(world) < 50
                 => ("under half of the requests are answered: now {} %", "得到答复的请求不到一半：现在是 {} %",
-                    goodput_percent(world));
+                    goodput_percent(world).min(100));
             waits OUTLIVED, since it.storm_since => ("both last", "两者持续成立");
             is_answer(step) => ("then one more request ends", "此后又有一个请求结束");
         }),

@@ -43,8 +43,8 @@ pub fn notice(player: &mut RunPlayer) -> bool {
     let is_there = run.status().step == step;
     player.snapshot.task_end =
         Some(Rc::new(Lang::ALL.map(|lang| if is_there { evidence(run, task, lang) } else { Vec::new() })));
-    if let Some(prose) = player.prose.filter(|_| is_there) {
-        let words = fill(player.strings().actions().task_solved_now, &[&prose.title(&format!("task.{task}"))]);
+    if let Some((title, _)) = player.prose.and_then(|prose| prose.get(&format!("task.{task}"))).filter(|_| is_there) {
+        let words = fill(player.strings().actions().task_solved_now, &[title]);
         player.outbox.announce(&words);
     }
     was_running

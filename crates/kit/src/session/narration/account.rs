@@ -26,8 +26,6 @@ use xxhash_rust::xxh64::xxh64;
 
 /// With at least this many nodes, events are folded into fewer lines, as they are under load.
 const MANY_NODES: u16 = 16;
-/// How many of its latest major lines a chapter shows at first.
-const LATEST_MAJOR_LINES: usize = 2;
 
 /// A fault or a repair, and what happened after it. A request that comes before any of those has a chapter too.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -54,7 +52,7 @@ impl Chapter {
         let is_credited = |line: &Line| credited.iter().any(|id| line.records.binary_search(id).is_ok());
         let mut is_key = Vec::from_iter(self.lines.iter().map(|line| line.is_essential || is_credited(line)));
         let mut major = (0..self.lines.len()).filter(|index| self.lines[*index].is_major);
-        major.next().into_iter().chain(major.rev().take(LATEST_MAJOR_LINES)).for_each(|index| is_key[index] = true);
+        major.next().into_iter().chain(major.next_back()).for_each(|index| is_key[index] = true);
         let after_last = is_key.iter().rposition(|it| *it).map_or(0, |last| last + 1);
         if let Some(index) = (after_last..self.lines.len()).rfind(|index| self.lines[*index].is_own_request) {
             is_key[index] = true;
