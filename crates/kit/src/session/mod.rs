@@ -77,6 +77,8 @@ pub use narration::reasons::reasons;
 #[doc(hidden)]
 pub use narration::report::{Consequence, Narration, Report};
 #[doc(hidden)]
+pub use narration::sentences::event_sentence;
+#[doc(hidden)]
 pub use play::in_flight::{FlightRow, in_flight};
 #[doc(hidden)]
 pub use play::log_reader::{LogReader, LogTable};
@@ -91,6 +93,8 @@ pub use play::side_by_side::SideBySide;
 #[cfg(not(target_arch = "wasm32"))]
 pub use play::stored::StoredRun;
 pub use play::story_player::{Drive, Driven, Haste, MESSAGE_US_MIN, repairs};
+#[doc(hidden)]
+pub use play::without::{judging_task, repeat_acts};
 pub use run::any_run::BRANCHES_MAX;
 #[doc(hidden)]
 pub use run::link::Shared;

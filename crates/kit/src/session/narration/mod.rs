@@ -12,5 +12,5 @@ mod outcome;
 pub(super) mod poor_links;
 pub(super) mod reasons;
 pub(super) mod report;
-mod sentences;
+pub(super) mod sentences;
 mod title;

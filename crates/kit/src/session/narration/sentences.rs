@@ -2,6 +2,7 @@
 
 use super::observed::invocation;
 use crate::scene::Pictogram;
+use crate::session::api::session::Session;
 use crate::session::lesson::declarations::Gauge;
 use crate::session::run::any_run::AnyRun;
 use crate::session::world::trace::AnyEvent;
@@ -155,4 +156,9 @@ pub(super) fn fix_spacing(words: &str) -> String {
         text = text + if is_joined { "" } else { " " } + word;
     }
     text
+}
+
+/// The account's sentence for a note, a delivery or loss, or the start or end of a request.
+pub fn event_sentence(run: &dyn Session, record: RecordId, lang: Lang) -> Option<String> {
+    Some(fix_spacing(&Narrator { run: AnyRun::of(run)?, lang }.event(record)?))
 }

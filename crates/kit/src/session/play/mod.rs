@@ -11,4 +11,4 @@ pub(super) mod side_by_side;
 #[cfg(not(target_arch = "wasm32"))]
 pub(super) mod stored;
 pub(super) mod story_player;
-mod without;
+pub(super) mod without;

@@ -27,6 +27,17 @@ impl AnyRun {
         fork
     }
 
+    /// See [`crate::session::judging_task`].
+    pub(crate) fn judging_task(&self, id: &str) -> Option<Self> {
+        let (mut facts, mut state) = (self.facts.clone(), self.state_after(0));
+        let index = facts.tasks.iter().position(|task| task.id == id)?;
+        if !core::mem::replace(&mut facts.tasks[index].fits, true) {
+            let nth = facts.tasks[..index].iter().filter(|task| task.fits).count();
+            state.world.add_goal(nth, index);
+        }
+        Some(Self::new(facts, self.params.clone(), self.seed, state, self.trace().prefix(0)).started())
+    }
+
     /// A copy of the state after so many of this branch's steps.
     pub(crate) fn state_after(&self, steps: u32) -> State {
         let (branch, here) = (self.branch(), self.state.at.steps);

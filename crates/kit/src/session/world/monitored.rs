@@ -70,6 +70,8 @@ pub(crate) trait MonitoredWorld: WorldView + Any {
     fn decide(&self, index: usize, now: Micros) -> usize;
     /// The goal of the nth task that fits the run.
     fn goal(&self, nth: usize) -> Goal<'_>;
+    /// Watches the goal of the lesson's task with this index as the nth goal, before the first step.
+    fn add_goal(&mut self, nth: usize, task_index: usize);
     /// The conditions of the nth task that fits the run, after so many records.
     fn conditions(&self, nth: usize, task: &str, trace: &dyn Trace, records: u32, lang: Lang) -> Vec<TaskCondition>;
     /// The clients' operations in these records, if the lesson draws them.
@@ -107,8 +109,8 @@ pub(crate) struct RunShared<L: Taught> {
     predictions: Vec<Prediction<L::P>>,
     /// How many of the watches are properties. The others are goals.
     pub properties: usize,
-    /// The index of the first stand-in among the watches.
-    first_stand_in: usize,
+    /// How many of the last watches are stand-ins.
+    stand_ins: usize,
     pub memo: RefCell<L::Memo>,
 }
 
@@ -137,7 +139,7 @@ impl<L: Taught> Typed<L> {
             story: L::story(params),
             predictions: L::predictions(params),
             properties: watches.len(),
-            first_stand_in: 0,
+            stand_ins: 0,
             memo: RefCell::default(),
         };
         let mut tasks = Vec::new();
@@ -148,11 +150,11 @@ impl<L: Taught> Typed<L> {
                 watches.push(L::released_goal(task.id, params).unwrap_or(task.goal));
             }
         }
-        shared.first_stand_in = watches.len();
         if const { !L::SAFE_TASKS.is_empty() } && tasks.iter().any(|task| task.fits && L::SAFE_TASKS.contains(&task.id))
         {
             let corrected = watches[..shared.properties].iter().filter(|watch| watch.has_own_goal());
             let stand_ins = Vec::from_iter(corrected.map(|watch| watch.clone().as_goal(watch.id)));
+            shared.stand_ins = stand_ins.len();
             watches.extend(stand_ins);
         }
         let world = World::new(protocol, L::config(params, seed));
@@ -191,7 +193,7 @@ impl<L: Taught> Typed<L> {
                 |watch: &Watch<L::P>| !watch.has_own_goal() && matches!(watch.verdict, Verdict::Violated(..));
             // A stand-in is a goal: it is settled once its property is violated.
             at.is_unsafe = at.violations > 0 && self.watches[..self.shared.properties].iter().any(is_violated)
-                || self.watches[self.shared.first_stand_in..].iter().any(Watch::is_settled);
+                || self.watches[self.watches.len() - self.shared.stand_ins..].iter().any(Watch::is_settled);
         }
         // A task that needs every property to hold cannot be solved now, so take back a hit of this step.
         if at.is_unsafe {
@@ -391,6 +393,10 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
             must_be_safe: L::SAFE_TASKS.contains(&watch.id),
             wait: watch.wait(),
         }
+    }
+
+    fn add_goal(&mut self, nth: usize, task_index: usize) {
+        self.watches.insert(self.shared.properties + nth, L::tasks().swap_remove(task_index).goal);
     }
 
     fn history(&self, trace: &dyn Trace, (first, until): (u32, u32), lang: Lang) -> Option<History> {
