@@ -14,6 +14,7 @@ tables! {
     skip_to_content: "Skip to the content", "跳到正文";
     skip_to_next: "Skip to the next action", "跳到下一步操作";
     bar_lessons: "Lessons", "各课";
+    bar_challenges: "Challenges", "挑战";
     bar_famous: "Famous failures", "著名故障";
     bar_design: "Design a system", "设计一个系统";
     bar_lab: "Lab", "实验室";

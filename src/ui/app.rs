@@ -7,8 +7,9 @@ use super::browser::settings::{Prefs, Settings, use_prefs};
 use super::browser::site_url;
 use super::lesson_page::actions_chunk::ACTIONS_SLOT;
 use super::lesson_page::{LessonPage, autoplays, needs_links};
-use super::model::route::{DESIGN, LessonRoute, Page, Route, asks_designer, asks_my_story, only_lang};
+use super::model::route::{DESIGN, LessonRoute, Page, Route, asks_challenges, asks_designer, asks_my_story, only_lang};
 use super::pages::PageLoader;
+use super::pages::challenges::CHALLENGES_SLOT;
 use super::pages::designer::DESIGNER_SLOT;
 use super::pages::home::HOME_SLOT;
 use super::pages::my_story::STORY_SLOT;
@@ -52,6 +53,9 @@ pub fn App() -> Html {
             html! { <ChunkPage key="designer" chunk={chunks::DESIGNER_CHUNK} /> }
         }
         Route::NotFound if asks_my_story(&hash) => html! { <ChunkPage key={visit} chunk={chunks::STORY_CHUNK} /> },
+        Route::NotFound if asks_challenges(&hash) => {
+            html! { <ChunkPage key={visit} chunk={chunks::CHALLENGES_CHUNK} /> }
+        }
         Route::Lesson(route) if chunks::opener(&route.id).is_some() => {
             // Each navigation opens a new run, so the key makes Yew mount a new page.
             html! { <OneLesson key={visit} {route} /> }
@@ -69,19 +73,21 @@ struct ChunkPageProps {
     chunk: Chunk,
 }
 
-/// The home page, *Design a system* or *My story*, once it has loaded. They share a component, since each one enlarges the first load.
+/// A page that is a chunk of its own, once it has loaded. They share a component, since each one enlarges the first load.
 #[component]
 fn ChunkPage(props: &ChunkPageProps) -> Html {
     let lang = use_prefs().lang();
     let placeholder = use_chunks(match props.chunk {
         Chunk::Home => &[Chunk::Home],
         chunks::STORY_CHUNK => &[chunks::STORY_CHUNK, Chunk::Actions, Chunk::Tools],
+        chunks::CHALLENGES_CHUNK => &[chunks::CHALLENGES_CHUNK, Chunk::Actions],
         _ => &[Chunk::Lesson(DESIGN), chunks::DESIGNER_CHUNK, Chunk::Actions],
     });
     let page = match props.chunk {
         _ if placeholder.is_some() => None,
         Chunk::Home => HOME_SLOT.get().map(|home| (home.page)(lang)),
         chunks::STORY_CHUNK => STORY_SLOT.get().map(|story| (story.page)()),
+        chunks::CHALLENGES_CHUNK => CHALLENGES_SLOT.get().map(|page| page()),
         _ => DESIGNER_SLOT.get().map(|designer| (designer.page)()),
     };
     page.unwrap_or_else(|| html! { <Shell class="page">{ placeholder.unwrap_or_default() }</Shell> })
@@ -185,6 +191,7 @@ fn title(route: &Route, settings: Settings) -> String {
             None => format!("{} · {name}", strings.not_found_title),
         },
         Route::NotFound if asks_my_story(&site_url::asked()) => format!("{} · {name}", strings.story),
+        Route::NotFound if asks_challenges(&site_url::asked()) => format!("{} · {name}", strings.bar_challenges),
         Route::NotFound => format!("{} · {name}", strings.not_found_title),
     }
 }

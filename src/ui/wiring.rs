@@ -4,7 +4,7 @@
 //! code that calls the functions, so that no layer imports a later one. `wear` adds a chunk's CSS to the document.
 
 use super::browser::chunks::{
-    CLASS_CHUNK, Chunk, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK, WORKSHOP_CHUNK,
+    CHALLENGES_CHUNK, CLASS_CHUNK, Chunk, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK, WORKSHOP_CHUNK,
 };
 use super::browser::sheet::wear;
 use super::column;
@@ -17,6 +17,7 @@ use super::lesson_page::panels_chunk::Panels;
 use super::lesson_page::tools_chunk::{TOOLS_CHUNK, TOOLS_SLOT, Tools, ToolsChunk};
 use super::lesson_page::views::inspector::{INSIDE, INSIDE_SLOT, Inside};
 use super::lesson_page::views::layout::ADDING_SLOT;
+use super::pages::challenges::{CHALLENGES, CHALLENGES_SLOT, DrawChallenges};
 use super::pages::class::{self, CLASS, ClassParts};
 use super::pages::designer::{DESIGNER, DESIGNER_SLOT, DesignerParts};
 use super::pages::home::{self, HOME, Home};
@@ -100,9 +101,15 @@ kit::chunk! {
     fn fetch_practice() -> &'static PracticeParts { &PRACTICE }
 }
 
+kit::chunk! {
+    challenges;
+    /// The pages of the challenges.
+    fn fetch_challenges() -> &'static DrawChallenges { &CHALLENGES }
+}
+
 /// The chunks that [`load`] knows.
 #[cfg(not(feature = "split"))]
-pub const CHUNKS: [Chunk; 12] = [
+pub const CHUNKS: [Chunk; 13] = [
     Chunk::Lab,
     Chunk::Pages,
     Chunk::Actions,
@@ -115,6 +122,7 @@ pub const CHUNKS: [Chunk; 12] = [
     PRACTICE_CHUNK,
     READING_CHUNK,
     STORY_CHUNK,
+    CHALLENGES_CHUNK,
 ];
 
 /// Fetches a chunk, applies its styles and fills its slots.
@@ -131,6 +139,7 @@ pub async fn load(chunk: Chunk) -> Result<(), Missing> {
         DESIGNER_CHUNK => fill_designer(fetch_designer().await?),
         PRACTICE_CHUNK => PRACTICE_SLOT.fill(fetch_practice().await?),
         READING_CHUNK => READING_SLOT.fill(fetch_reading().await?),
+        CHALLENGES_CHUNK => CHALLENGES_SLOT.fill(fetch_challenges().await?),
         STORY_CHUNK => fill_story(fetch_story().await?),
         Chunk::Lesson(_) | Chunk::Whole(_) | Chunk::Links => return Err(Missing),
     }
@@ -154,6 +163,7 @@ pub fn fill_all() {
         PRACTICE_SLOT.fill(&PRACTICE);
         READING_SLOT.fill(&READING);
         fill_story(&STORY);
+        CHALLENGES_SLOT.fill(&CHALLENGES);
     });
 }
 

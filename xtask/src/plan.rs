@@ -38,6 +38,8 @@ const PRACTICE: &str = "practice";
 pub const PRACTICE_OF: &str = "_practice";
 /// The chunk of *My story*.
 const STORY: &str = "story";
+/// The chunk of the challenges.
+const CHALLENGES: &str = "challenges";
 /// The chunk that answers the reader in a lesson. The first action waits for it, so it needs no other but [`SHARED`].
 pub const ACTIONS: &str = "actions";
 /// The chunk of menus, dialogs, presenter mode and frames.
@@ -47,8 +49,8 @@ const PAGES: &str = "pages";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NON_LESSON_CHUNKS: [&str; 12] =
-    [HOME, ACTIONS, PANELS, PRACTICE, READING, STORY, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
+const NON_LESSON_CHUNKS: [&str; 13] =
+    [HOME, ACTIONS, PANELS, PRACTICE, READING, STORY, CHALLENGES, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
 const LAB_SUFFIX: &str = "_lab";
@@ -107,7 +109,7 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
             others.remove(CLASS);
         }
         // These chunks get their own copy, so that they add nothing to a chunk that other pages load.
-        let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY];
+        let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY, CHALLENGES];
         copiers.retain(|name| !has_variables(file) && others.remove(*name));
         // Practice gets a copy too: just one, however many lessons' questions need the piece.
         let practice =
@@ -169,9 +171,10 @@ fn common_chunk(needed_by: &BTreeSet<String>) -> &str {
     if names.clone().all(is_lab_chunk) {
         return LAB;
     }
-    // *Reading*, *Practice* and *My story* are among these only for a piece with variables, of which they cannot take a copy.
-    let is_in_lesson_page =
-        names.clone().any(|name| [TOOLS, PANELS, READING, STORY].contains(&name) || is_practice_chunk(name));
+    // The chunks that take copies are among these only for a piece with variables, which cannot be copied.
+    let is_in_lesson_page = names
+        .clone()
+        .any(|name| [TOOLS, PANELS, READING, STORY, CHALLENGES].contains(&name) || is_practice_chunk(name));
     match (names.any(is_lab_chunk), is_in_lesson_page) {
         _ if needed_by.contains(HOME) => BASE,
         _ if needed_by.contains(LINKS) => LINKS,
@@ -211,7 +214,7 @@ fn dependencies(chunk: &str) -> Vec<&str> {
         HOME => vec![SHARED, BASE],
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
-        PANELS | TOOLS | PRACTICE => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
+        PANELS | TOOLS | PRACTICE | CHALLENGES => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
         READING => [dependencies(PANELS), vec![PANELS]].concat(),
         STORY => [dependencies(TOOLS), vec![TOOLS]].concat(),
         LAB => vec![SHARED, BASE, LINKS, PARTS, ANALYSIS],
@@ -228,9 +231,9 @@ fn dependencies(chunk: &str) -> Vec<&str> {
 }
 
 /// Whether any lesson may need a chunk at any moment, so that it is kept for when there is no network.
-/// Lessons, the lab, the workshop, the designer and *My story* are kept once they were opened.
+/// Lessons, the lab, the workshop, the designer, *My story* and the challenges are kept once they were opened.
 pub fn is_for_all(chunk: &str) -> bool {
-    is_reserved(chunk) && ![LAB, WORKSHOP, DESIGNER, STORY, ANALYSIS, COURSES].contains(&chunk)
+    is_reserved(chunk) && ![LAB, WORKSHOP, DESIGNER, STORY, CHALLENGES, ANALYSIS, COURSES].contains(&chunk)
 }
 
 /// Whether the page has a chunk of its own with this name, which a lesson therefore cannot have.
@@ -240,7 +243,7 @@ pub fn is_reserved(name: &str) -> bool {
 
 /// Whether [`LINKS`] names a chunk's file, and not the page's script, which every first visit loads.
 pub fn is_listed_by_links(chunk: &str) -> bool {
-    is_lab_chunk(chunk) || is_practice_chunk(chunk) || [WORKSHOP, DESIGNER, READING].contains(&chunk)
+    is_lab_chunk(chunk) || is_practice_chunk(chunk) || [WORKSHOP, DESIGNER, READING, CHALLENGES].contains(&chunk)
 }
 
 /// The names of the lessons in a plan: those that the lab has a part for.

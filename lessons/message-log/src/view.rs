@@ -6,7 +6,7 @@
 
 use crate::MessageLogLesson;
 use crate::cluster::{World, disk, leads, view};
-use crate::protocol::{Consumer, Disk, Entry, MessageLog, Node, Note, Producer};
+use crate::protocol::{Consumer, Disk, Entry, Message, MessageLog, Node, Note, Producer};
 use crate::words::{self, RECORD_TINT, brokers, epoch_tint, record};
 use core::ops::Range;
 use engine::i18n::{Lang, Text, say};
@@ -257,5 +257,16 @@ fn consumer_facts(consumer: &Consumer, id: NodeId, lang: Lang, facts: &mut NodeF
     facts.show(Fact::words("state", "", state));
     let label = lang.pick("generation", "代");
     facts.show_as(label, Fact::words("generation", label, consumer.view.generation.to_string()));
-    facts.inspect(|| [memory_row(lang.pick("last offset taken", "最后取得的偏移量"), consumer.position.to_string())]);
+    let next_step = match consumer.steps.first() {
+        Some((_, Message::Commit { .. })) => lang.pick("commit the offset", "提交偏移量"),
+        Some(_) => lang.pick("apply the record", "应用记录"),
+        None if is_reader => lang.pick("fetch a record", "拉取记录"),
+        None => "–",
+    };
+    facts.inspect(|| {
+        [
+            memory_row(lang.pick("last offset taken", "最后取得的偏移量"), consumer.position.to_string()),
+            memory_row(lang.pick("present step", "当前步骤"), next_step.to_owned()),
+        ]
+    });
 }

@@ -6,6 +6,8 @@
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod cards;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod challenge;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub mod command;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod design;

@@ -150,6 +150,25 @@ pub(in crate::ui) fn asks_my_story(hash: &str) -> bool {
     hash.split('?').next() == Some(MY_STORY)
 }
 
+/// The address of the list of challenges. That of each challenge begins with it.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(in crate::ui) const CHALLENGES: &str = "#/challenges";
+
+/// In the place of a challenge's id, the first that is not solved.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(in crate::ui) const NEXT_CHALLENGE: &str = "next";
+
+/// The hash of a challenge, with the link of a run of it.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(in crate::ui) fn challenge_hash(id: &str, link: Option<&str>) -> String {
+    format!("{CHALLENGES}/{id}{}", link.map(|link| format!("?run={link}")).unwrap_or_default())
+}
+
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(in crate::ui) fn asks_challenges(hash: &str) -> bool {
+    hash.starts_with(CHALLENGES)
+}
+
 /// Whether a task is a level or a brief.
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(in crate::ui) fn is_level(task: &str) -> bool {

@@ -2,6 +2,7 @@
 //! so that it does not delay a first visit.
 
 mod broken_variants;
+pub(super) mod challenges;
 pub(super) mod class;
 mod compare;
 mod course;
@@ -29,7 +30,7 @@ use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::sheet::{DEFERRED_STYLE, Sheet};
 use crate::ui::browser::site_url;
 use crate::ui::model::route::{LessonRoute, Page};
-use crate::ui::site::map::page_name;
+use crate::ui::site::map::{FAMOUS_ADDRESS, page_name};
 use crate::ui::site::tile;
 use yew::prelude::*;
 
@@ -89,23 +90,28 @@ fn render_page(page: Page, detail: &str, lang: Lang) -> Html {
         <div class="beside" data-page={page.name()}>
             { tile::sheet() }
             <Sheet css={STYLE} />
-            if LAB.contains(&page) && detail != famous_failures::NAME { { lab_links(page, lang) } }
+            if LAB.contains(&page) { { lab_links((detail != famous_failures::NAME).then_some(page), lang) } }
             { content }
         </div>
     }
 }
 
-/// The links between the pages of the lab.
-fn lab_links(here: Page, lang: Lang) -> Html {
+/// The links between the pages of the lab. `here` is `None` at the famous failures, which are no [`Page`].
+fn lab_links(here: Option<Page>, lang: Lang) -> Html {
     let strings = Strings::of(lang);
     let link = |page: Page| {
         html! {
-            <a href={format!("#/{}", page.name())} aria-current={(page == here).then_some("page")}>
+            <a href={format!("#/{}", page.name())} aria-current={(Some(page) == here).then_some("page")}>
                 { page_name(strings, page) }
             </a>
         }
     };
-    html! { <nav class="beside__lab beside__screen" aria-label={strings.bar_lab}>{ for LAB.map(link) }</nav> }
+    html! {
+        <nav class="beside__lab beside__screen" aria-label={strings.bar_lab}>
+            <>{ for LAB.map(link) }</>
+            <a href={FAMOUS_ADDRESS} aria-current={here.is_none().then_some("page")}>{ strings.bar_famous }</a>
+        </nav>
+    }
 }
 
 /// The message shown for a lesson that does not exist.

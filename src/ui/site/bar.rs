@@ -104,7 +104,7 @@ fn bar_button(sign: Sign, name: &'static str, pressed: Option<bool>, on_press: &
 }
 
 /// Switches to the other language, which it names in that language.
-fn language_button(prefs: &Prefs, role: &'static str) -> Html {
+pub(in crate::ui) fn language_button(prefs: &Prefs, role: &'static str) -> Html {
     let settings = prefs.settings;
     let other = match settings.lang {
         Lang::En => Lang::Zh,
@@ -121,7 +121,7 @@ fn language_button(prefs: &Prefs, role: &'static str) -> Html {
 }
 
 /// Goes through the themes.
-fn theme_button(prefs: &Prefs) -> Html {
+pub(in crate::ui) fn theme_button(prefs: &Prefs) -> Html {
     let settings = prefs.settings;
     let strings = Strings::of(settings.lang);
     let (sign, name) = match settings.theme {

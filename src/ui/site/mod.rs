@@ -1,6 +1,7 @@
 //! What every page has around its content: the bar, the map, help, sharing and handing in.
 
 pub mod bar;
+pub(super) mod challenge_progress;
 pub mod hand_in;
 pub mod help;
 pub(super) mod manual;

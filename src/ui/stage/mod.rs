@@ -99,6 +99,9 @@ pub struct StageProps {
     /// True in presenter mode.
     #[prop_or_default]
     pub far: bool,
+    /// The size above which the drawing is magnified, in place of the usual one.
+    #[prop_or_default]
+    pub reference_size: Option<Point>,
     /// True for a low stage that keeps the size of its letters, and leaves out the nodes that stand aside.
     #[prop_or_default]
     pub is_compact: bool,
@@ -292,7 +295,7 @@ impl Stage {
     fn zoom(&self, props: &StageProps) -> f64 {
         let scale_to_fit = |size: Point| f64::min(self.size.x / size.x, self.size.y / size.y);
         let presenter_size = if props.marks.is_some() { PRESENTER_PLAY_SIZE } else { PRESENTER_SIZE };
-        let min_size = if props.is_compact || props.staging.has_discs(self.size.x) {
+        let min_size = if props.is_compact || props.reference_size.is_some() || props.staging.has_discs(self.size.x) {
             // These layouts adapt to any height, so only the width can shrink them.
             Point { y: 0.0, ..MIN_SIZE }
         } else {
@@ -304,7 +307,7 @@ impl Stage {
             (false, true) => presenter_size,
             (false, false) => LAPTOP_SIZE,
         };
-        scale_to_fit(reference_size).max(1.0).min(scale_to_fit(min_size))
+        scale_to_fit(props.reference_size.unwrap_or(reference_size)).max(1.0).min(scale_to_fit(min_size))
     }
 
     fn draw(&mut self, props: &StageProps) {

@@ -1,0 +1,300 @@
+//! A run of a challenge: its moves, the way forward, and back.
+
+use super::events::{self, Event, Kind};
+use super::playback::{Leg, Playback};
+use super::tools::{Move, Offer, Situation, ToolButton};
+use super::{Challenge, System, Words, in_lang, setup};
+use crate::i18n::{Lang, say};
+use crate::lessons::Opening;
+use crate::session::script::Entry;
+use crate::session::words::{NamesOf, parse, play};
+use crate::session::{STEPS_MAX, Session};
+use crate::sim::Micros;
+use kit::session::{Playable, in_flight, judging_task};
+
+/// How far ahead the next event is looked for.
+pub const HORIZON: Micros = Micros::from_s(30);
+/// How many events after the goal are searched for the one that shows the harm.
+const EVIDENCE_LEGS_MAX: usize = 12;
+/// How long the way to an event is shown, and then the way of its messages to the middle of their links.
+const TO_EVENT_MS: f64 = 500.0;
+const TO_MIDDLE_MS: f64 = 400.0;
+/// How long a fixed span is shown: this much for each of its seconds, within the two limits.
+const WAIT_MS_PER_S: f64 = 900.0;
+const WAIT_MS_MIN: f64 = 700.0;
+const WAIT_MS_MAX: f64 = 4_000.0;
+
+/// A moment to which *Undo* goes back.
+#[derive(Copy, Clone)]
+struct Mark {
+    step: u32,
+    at: Micros,
+    move_count: usize,
+}
+
+/// Why a link is not one of a challenge.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub enum Refusal {
+    Damaged,
+    /// It is a run of the lesson, but with other settings, or with acts that the tools do not offer.
+    OtherRun,
+}
+
+pub struct Attempt {
+    pub challenge: &'static Challenge,
+    pub system: System,
+    run: Box<dyn Session>,
+    moves: Vec<Move>,
+    /// The start, and then the moment after each press.
+    marks: Vec<Mark>,
+}
+
+/// A run of one of a challenge's systems at time zero, which judges its task.
+pub(super) fn open(challenge: &Challenge, system: System, opening: &Opening) -> Box<dyn Session> {
+    let fix = challenge.fix.as_ref().filter(|_| system == System::Repaired).map_or("", |fix| fix.settings);
+    let run = setup::open(opening, challenge.task, &[challenge.settings, fix]);
+    let mut run = run.and_then(|run| judging_task(&*run, challenge.task)).expect("every challenge opens in the tests");
+    run.set_questions(false);
+    run
+}
+
+/// Takes a run back to the step that reached a task's goal. False if none did.
+pub(super) fn stop_at_goal(run: &mut dyn Session, task: &str) -> bool {
+    let Some(step) = goal_step(run, task) else { return false };
+    run.seek(step);
+    let now = run.status().now;
+    run.take_back(step, now);
+    true
+}
+
+fn goal_step(run: &dyn Session, task: &str) -> Option<u32> {
+    run.tasks().iter().find(|it| it.id == task)?.solved
+}
+
+fn fork(run: &dyn Session) -> Box<dyn Session> {
+    run.fork().expect("a lesson's run can be copied")
+}
+
+impl Clone for Attempt {
+    fn clone(&self) -> Self {
+        Self { run: fork(self.run()), moves: self.moves.clone(), marks: self.marks.clone(), ..*self }
+    }
+}
+
+impl Attempt {
+    pub fn new(challenge: &'static Challenge, system: System, opening: &Opening) -> Self {
+        let mut run = open(challenge, system, opening);
+        let start = parse(challenge.start, &NamesOf(&*run)).ok();
+        start.and_then(|start| play(&mut *run, &start).ok()).expect("every challenge starts in the tests");
+        let mut attempt = Self { challenge, system, run, moves: Vec::new(), marks: Vec::new() };
+        attempt.mark();
+        attempt
+    }
+
+    /// The attempt that a link was made of. Its moves are made anew, so that none counts which the tools do not offer.
+    pub fn of_link(challenge: &'static Challenge, link: &str, opening: &Opening) -> Result<Self, Refusal> {
+        let shared = (opening.open_link)(link).map_err(|_| Refusal::Damaged)?;
+        let mut both = [System::Flawed, System::Repaired].into_iter().map(|it| Self::new(challenge, it, opening));
+        let is_same = |it: &Self| (it.run.params(), it.run.seed()) == (shared.params(), shared.seed());
+        let mut attempt = both.find(is_same).ok_or(Refusal::OtherRun)?;
+        let script = shared.script().0;
+        let mut entries = script.strip_prefix(&attempt.run.script().0[..]).ok_or(Refusal::OtherRun)?;
+        while let Some(first) = entries.first() {
+            attempt.go_to(first.step, first.at);
+            let offer = attempt.offer_of(entries).ok_or(Refusal::OtherRun)?;
+            attempt.inject(&offer);
+            attempt.mark();
+            entries = &entries[offer.inputs.len()..];
+        }
+        attempt.go_to(shared.status().step, shared.status().now);
+        Ok(attempt)
+    }
+
+    fn go_to(&mut self, step: u32, at: Micros) {
+        let status = self.run.status();
+        if step >= status.step && (step, at) != (status.step, status.now) {
+            self.run.seek(step);
+            self.run.take_back(step, at);
+            self.finish();
+            self.mark();
+        }
+    }
+
+    /// The offer that makes the first of these entries, here and now.
+    fn offer_of(&self, entries: &[Entry]) -> Option<Offer> {
+        let status = self.run.status();
+        let makes = |offer: &Offer| {
+            let made =
+                (status.step..).zip(&offer.inputs).map(|(step, it)| Entry { step, at: status.now, input: it.clone() });
+            entries.starts_with(&Vec::from_iter(made))
+        };
+        self.buttons(Lang::En).into_iter().flat_map(|button| button.offers).find(makes).filter(|_| !self.is_solved())
+    }
+
+    pub fn run(&self) -> &dyn Session {
+        &*self.run
+    }
+
+    pub fn move_count(&self) -> usize {
+        self.moves.len()
+    }
+
+    pub fn is_solved(&self) -> bool {
+        goal_step(self.run(), self.challenge.task).is_some()
+    }
+
+    pub fn can_undo(&self) -> bool {
+        self.marks.len() > 1
+    }
+
+    pub(super) fn start_at(&self) -> Micros {
+        self.marks[0].at
+    }
+
+    /// The time since the start.
+    pub fn elapsed(&self) -> Micros {
+        self.run.status().now - self.start_at()
+    }
+
+    pub fn buttons(&self, lang: Lang) -> Vec<ToolButton> {
+        let situation = Situation { run: self.run(), picture: &self.challenge.picture, moves: &self.moves, lang };
+        self.challenge.tools.iter().enumerate().map(|(index, tool)| situation.button(index, tool)).collect()
+    }
+
+    /// The events of the last press.
+    fn latest_events(&self) -> Vec<Event> {
+        let before = self.marks.iter().nth_back(1);
+        before.map_or_else(Vec::new, |before| events::since(self.run(), before.step, &self.challenge.picture))
+    }
+
+    /// At most `count` sentences on what the last press has brought. A crowd's events are too many to tell.
+    pub fn news(&self, count: usize, lang: Lang) -> Vec<String> {
+        let (picture, mut events) = (&self.challenge.picture, self.latest_events());
+        // A span of time has too many messages to name one.
+        events.retain(|event| self.challenge.pace.step.is_none() || event.kind >= Kind::MinorNote);
+        let is_move = self.marks.iter().nth_back(1).is_none_or(|before| before.move_count < self.moves.len());
+        if events.is_empty() && !is_move {
+            let sentence = |(name, step)| say!(lang, "{name}'s step: {}.", "{name} 的步骤：{}。", in_lang(step, lang));
+            return picture.present_steps(self.run(), self.system).into_iter().map(sentence).take(count).collect();
+        }
+        events::headline(self.run(), &events, if picture.crowd.is_some() { 0 } else { count }, lang)
+    }
+
+    /// Why what has happened since the last move does not count.
+    pub fn near_miss(&self) -> Option<Words> {
+        let miss = self.challenge.near_miss.as_ref().filter(|_| self.system == System::Flawed && !self.is_solved())?;
+        let before = self.marks.iter().rfind(|mark| mark.move_count < self.moves.len())?;
+        let events = events::since(self.run(), before.step, &self.challenge.picture);
+        events::find(self.run(), &events, miss.event).map(|_| miss.why)
+    }
+
+    /// When the next event comes unless the learner makes a move, after the times of the losses on the way there. A
+    /// node's next step is an event too. It runs a copy ahead.
+    fn next_times(&self) -> Vec<Micros> {
+        let (mut copy, end) = (fork(self.run()), self.run.status().now + HORIZON);
+        let (picture, mut times) = (&self.challenge.picture, Vec::new());
+        let steps_before = picture.present_steps(self.run(), self.system);
+        loop {
+            let status = copy.status();
+            let Some(at) = status.next_at.filter(|at| *at <= end && copy.step()) else { return times };
+            let events = events::since(&*copy, status.step, picture);
+            let stops = events.iter().any(|event| event.kind != Kind::Loss)
+                || !self.is_solved() && goal_step(&*copy, self.challenge.task).is_some()
+                || picture.present_steps(&*copy, self.system) != steps_before;
+            if (stops || !events.is_empty()) && times.last() != Some(&at) {
+                times.push(at);
+            }
+            if stops {
+                return times;
+            }
+        }
+    }
+
+    pub fn make(&mut self, offer: &Offer) -> Playback {
+        self.inject(offer);
+        self.play(Vec::new())
+    }
+
+    fn inject(&mut self, offer: &Offer) {
+        for input in &offer.inputs {
+            // The offer has been checked.
+            let _ = self.run.inject(input.clone());
+        }
+        self.moves.push(offer.what.clone());
+    }
+
+    /// Plays to the next event, or one step of time. `None` if no event comes within the [`HORIZON`].
+    pub fn forward(&mut self) -> Option<Playback> {
+        match self.challenge.pace.step {
+            Some(span) => self.wait(span),
+            None => Some(self.legs_to_event()).filter(|legs| !legs.is_empty()).map(|legs| self.play(legs)),
+        }
+    }
+
+    /// `None` if the run has reached its limit.
+    pub fn wait(&mut self, span: Micros) -> Option<Playback> {
+        let status = self.run.status();
+        let real_ms = (WAIT_MS_PER_S * span.0 as f64 / 1e6).clamp(WAIT_MS_MIN, WAIT_MS_MAX);
+        (!status.at_limit).then(|| self.play(vec![Leg { until: status.now + span, real_ms }]))
+    }
+
+    fn legs_to_event(&self) -> Vec<Leg> {
+        self.next_times().into_iter().map(|until| Leg { until, real_ms: TO_EVENT_MS }).collect()
+    }
+
+    fn play(&mut self, mut legs: Vec<Leg>) -> Playback {
+        let shown = fork(self.run());
+        if let Some(last) = legs.last() {
+            self.run.advance(last.until, STEPS_MAX);
+        }
+        if let Some((goal_at, further)) = self.finish() {
+            legs.iter_mut().for_each(|leg| leg.until = leg.until.min(goal_at));
+            legs.extend(further);
+        } else if let Some(until) = self.resting_time() {
+            self.run.advance(until, STEPS_MAX);
+            legs.push(Leg { until, real_ms: TO_MIDDLE_MS });
+        }
+        self.mark();
+        Playback { run: shown, legs: legs.into(), last_step: self.run.status().step }
+    }
+
+    /// If the goal has been reached, stops the run where the harm is seen. Returns the goal's time, and the way on.
+    fn finish(&mut self) -> Option<(Micros, Vec<Leg>)> {
+        let goal = stop_at_goal(&mut *self.run, self.challenge.task).then(|| self.run.status())?;
+        let (mut ahead, mut legs) = (self.challenge.evidence.map(|part| (self.clone(), part)), Vec::new());
+        while let Some((copy, part)) = ahead.as_mut().filter(|_| legs.len() < EVIDENCE_LEGS_MAX) {
+            let further = copy.legs_to_event();
+            let Some(last) = further.last() else { break };
+            copy.run.advance(last.until, STEPS_MAX);
+            legs.extend(further);
+            if events::find(copy.run(), &events::since(copy.run(), goal.step, &copy.challenge.picture), part).is_some()
+            {
+                self.run = fork(copy.run());
+                return Some((goal.now, legs));
+            }
+        }
+        Some((goal.now, Vec::new()))
+    }
+
+    /// A message that has only just left is hard to see. So the run goes on, half of the way to the next event.
+    fn resting_time(&self) -> Option<Micros> {
+        let mut flying = in_flight(self.run(), Lang::En).into_iter().flat_map(|row| row.messages);
+        let has_just_left = self.challenge.pace.step.is_none() && flying.any(|id| self.run.on_its_way(id) == Some(0));
+        let (now, next_at) = (self.run.status().now, *has_just_left.then(|| self.next_times())?.first()?);
+        Some(now + Micros((next_at - now).0 / 2)).filter(|at| *at > now)
+    }
+
+    fn mark(&mut self) {
+        let status = self.run.status();
+        self.marks.push(Mark { step: status.step, at: status.now, move_count: self.moves.len() });
+    }
+
+    /// Takes back the last press.
+    pub fn undo(&mut self) {
+        let index = self.marks.len().saturating_sub(2);
+        let Mark { step, at, move_count } = self.marks[index];
+        self.marks.truncate(index + 1);
+        self.moves.truncate(move_count);
+        self.run.take_back(step, at);
+    }
+}

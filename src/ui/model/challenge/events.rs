@@ -1,0 +1,84 @@
+//! The events of a challenge's run that are worth stopping at, or telling.
+
+use super::picture::Picture;
+use crate::i18n::{Lang, say};
+use crate::questions::Told;
+use crate::scene::Capsule;
+use crate::session::{Rank, Session};
+use crate::sim::{Micros, NodeId, RecordId};
+use kit::session::{Playable, RunReader, event_sentence};
+
+/// In rising order of importance.
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    Sending,
+    Loss,
+    Arrival,
+    MinorNote,
+    /// A major note, or the end of a request.
+    Outcome,
+}
+
+#[derive(Copy, Clone)]
+pub struct Event {
+    pub record: RecordId,
+    pub at: Micros,
+    pub kind: Kind,
+}
+
+impl Event {
+    pub fn sentence(self, run: &dyn Session, lang: Lang) -> Option<String> {
+        let reader = RunReader::of(run)?;
+        let Told::Sent(from, to, _) = reader.content(self.record, lang)? else {
+            return event_sentence(run, self.record, lang);
+        };
+        let (from, to, label) = (reader.name(from), reader.name(to), label(&reader.label(self.record, lang)?.0));
+        Some(say!(lang, "{from} sends “{label}” to {to}.", "{from} 向 {to} 发出“{label}”。"))
+    }
+}
+
+/// What a message says on the stage.
+pub fn label(capsule: &Capsule) -> String {
+    capsule.chip.as_ref().map_or_else(|| capsule.verb.clone(), |(value, _)| format!("{} {value}", capsule.verb))
+}
+
+/// The events from a step on, in order. Periodic messages and nodes that are not drawn are left out.
+pub fn since(run: &dyn Session, step: u32, picture: &Picture) -> Vec<Event> {
+    let Some(reader) = RunReader::of(run) else { return Vec::new() };
+    let is_drawn = |node: NodeId| picture.draws(&reader.name(node));
+    let kind = |record: RecordId| {
+        let is_news = |from, to| is_drawn(from) && is_drawn(to) && !reader.is_periodic(record);
+        match reader.content(record, Lang::En)? {
+            Told::Sent(from, to, _) if is_news(from, to) => Some(Kind::Sending),
+            Told::Delivered(from, to, _) if is_news(from, to) => Some(Kind::Arrival),
+            Told::Lost(from, to, ..) if is_news(from, to) => Some(Kind::Loss),
+            Told::Replied(node, _) if is_drawn(node) => Some(Kind::Outcome),
+            Told::Noted(node, _) if is_drawn(node) => match run.rank(record)? {
+                Rank::Major => Some(Kind::Outcome),
+                Rank::Minor => Some(Kind::MinorNote),
+                _ => None,
+            },
+            _ => None,
+        }
+    };
+    let records = reader.records().rev().take_while(|record| record.step >= step);
+    let mut events =
+        Vec::from_iter(records.filter_map(|it| Some(Event { record: it.id, at: it.at, kind: kind(it.id)? })));
+    events.reverse();
+    events
+}
+
+/// The last of the events whose English sentence contains `part`.
+pub fn find(run: &dyn Session, events: &[Event], part: &str) -> Option<Event> {
+    events.iter().rfind(|event| event.sentence(run, Lang::En).is_some_and(|it| it.contains(part))).copied()
+}
+
+/// The sentences of the last `count` of the most important events.
+pub fn headline(run: &dyn Session, events: &[Event], count: usize, lang: Lang) -> Vec<String> {
+    let highest = events.iter().map(|event| event.kind).max();
+    let important = events.iter().filter(|event| Some(event.kind) == highest);
+    let mut sentences = Vec::from_iter(important.rev().filter_map(|event| event.sentence(run, lang)).take(count));
+    sentences.reverse();
+    sentences.dedup();
+    sentences
+}

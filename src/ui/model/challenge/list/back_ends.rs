@@ -1,0 +1,228 @@
+//! Challenges on counters, databases, load balancers and retries.
+
+use crate::sim::Micros;
+use crate::ui::model::challenge::picture::{Picture, PlateRows};
+use crate::ui::model::challenge::tools::Tool;
+use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
+
+const SERVERS: &str = "S1 S2 S3 S4 S5 S6";
+const MAKE_HEALTHY: (&str, &str) = ("Make {0} healthy", "让 {0} 恢复正常");
+
+pub static CHALLENGES: [Challenge; 4] = [
+    Challenge {
+        lesson: "counters",
+        task: "lww",
+        settings: "nodes=2 kind=g",
+        start: "0s latency all fixed 40ms\n10ms request C1 add 5\n1500ms end",
+        picture: Picture::new(
+            &["C1 C2", "R1 R2"],
+            130.0,
+            &[PlateRows::of("R", &["value"]).with_role(), PlateRows::of("C", &["errand"])],
+        ),
+        tools: &[
+            Tool::new(("Add 1 at R1", "在 R1 加 1"), "request C1 add 1"),
+            Tool::new(("Add 3 at R2", "在 R2 加 3"), "request C2 add 3"),
+            Tool::crash(("Crash a replica", "让副本崩溃"), "R1 R2"),
+        ],
+        pace: Pace::EVENTS,
+        best_moves: 2,
+        title: ("Lose an addition", "弄丢一次加法"),
+        system: (
+            "Two servers, called replicas, each add to their own copy of a total. They compare it twice a second, and the newer total wins.",
+            "两台服务器（叫作副本）各自在自己的那份总数上累加。它们每秒比对两次，较新的总数获胜。",
+        ),
+        goal: ("An addition is missing from the total", "总数里少了一次加法"),
+        conditions: &[],
+        hints: [
+            (
+                "When does the newer total lack something that the older one has?",
+                "什么时候较新的总数会缺少较旧的总数里已有的部分？",
+            ),
+            (
+                "Add at both replicas, before either has heard from the other.",
+                "趁两个副本还没互通消息，在两边各加一次。",
+            ),
+        ],
+        near_miss: None,
+        evidence: Some("hears from another replica"),
+        flaw: (
+            "Both replicas added before they had heard from each other. Neither total has both additions, so one is lost whichever wins.",
+            "两个副本在互通消息之前各自做了加法。哪个总数都不包含两次加法，所以无论谁获胜都会丢掉一次。",
+        ),
+        remedy: (
+            "Keep a separate count for each replica. When replicas compare, they keep the larger of each count, and the total is their sum.",
+            "为每个副本单独计数。比对时每项计数都取较大的那个，总数就是各项之和。",
+        ),
+        fix: Some(Fix {
+            settings: "variant=none",
+            names: [("One total", "一个总数"), ("A count for each replica", "每个副本单独计数")],
+            results: [("an addition is lost", "丢了一次加法"), ("no addition is lost", "没有丢失加法")],
+            system: (
+                "Each replica adds only to its own count. When they compare, they keep the larger of each count, and the total is their sum.",
+                "每个副本只累加自己的那项计数。比对时每项都取较大的那个，总数就是各项之和。",
+            ),
+            event: Some("hears from another replica"),
+            settles_in: Micros::from_s(1),
+        }),
+    },
+    Challenge {
+        lesson: "isolation",
+        task: "overdraw",
+        settings: "",
+        start: "0s latency all fixed 50ms",
+        picture: Picture::new(
+            &["C1 C2", "DB"],
+            165.0,
+            &[PlateRows::of("DB", &["x", "y"]), PlateRows::of("C", &["state"])],
+        ),
+        tools: &[
+            Tool::new(("C1 takes 90 from x", "C1 从 x 取 90"), "request C1 withdraw x 90"),
+            Tool::new(("C2 takes 90 from y", "C2 从 y 取 90"), "request C2 withdraw y 90"),
+        ],
+        pace: Pace::EVENTS.or_wait_s(1),
+        best_moves: 2,
+        title: ("Overdraw the accounts", "让账户透支"),
+        system: (
+            "A client reads the accounts x and y, and withdraws if together they cover the sum. This database lets others change an account once it has been read.",
+            "客户端先读取账户 x 和 y，两者之和够用才取款。账户一经读完，这个数据库就允许别人修改它。",
+        ),
+        goal: ("The two accounts together fall below zero", "两个账户之和小于零"),
+        conditions: &[],
+        hints: [
+            (
+                "What must the second client read, to believe that the money is there?",
+                "第二个客户端要读到什么，才会相信钱还在？",
+            ),
+            (
+                "Start both withdrawals before either has subtracted, and let time pass.",
+                "趁两笔取款都还没扣钱，把它们都发出去，然后让时间过去。",
+            ),
+        ],
+        near_miss: Some(NearMiss {
+            event: "refused",
+            why: (
+                "That client saw an earlier withdrawal, and refused its own. Undo, or start again.",
+                "这个客户端看到了之前的取款，于是拒绝了自己这笔。请撤销或重新开始。",
+            ),
+        }),
+        evidence: None,
+        flaw: (
+            "Each client checked the accounts before the other had subtracted. Both checks were true when they were made, and out of date when they were used.",
+            "每个客户端都在对方扣钱之前检查了账户。两次检查在当时都没错，可用到的时候已经过时了。",
+        ),
+        remedy: (
+            "Lock every account that a client has read until its withdrawal is final. If two clients wait for each other, one of them starts again.",
+            "客户端读过的账户一直锁到取款最终完成。如果两个客户端互相等待，其中一个就从头再来。",
+        ),
+        fix: Some(Fix {
+            settings: "variant=none",
+            names: [("Unlocked after the read", "读完就解锁"), ("Locked to the end", "锁到最后")],
+            results: [("x + y is below zero", "x + y 小于零"), ("x + y is not below zero", "x + y 不小于零")],
+            system: (
+                "A client reads the accounts x and y, and withdraws if together they cover the sum. This database locks both until the withdrawal is final.",
+                "客户端先读取账户 x 和 y，两者之和够用才取款。这个数据库会锁住两个账户，直到取款最终完成。",
+            ),
+            event: Some("wait for a lock"),
+            settles_in: Micros::from_s(3),
+        }),
+    },
+    Challenge {
+        lesson: "load-balancing",
+        task: "captured",
+        settings: "users=1 orders_pct=0",
+        start: "10s end",
+        picture: Picture::new(&["S1 S2 S3", "U1 B1 -", "S4 S5 S6"], 108.0, &[PlateRows::of("S", &["share"])]),
+        tools: &[
+            Tool::crash(("Crash a server", "让服务器崩溃"), SERVERS),
+            Tool::new(("Cause a hang", "让服务器卡住"), "lie {0} hang")
+                .on(SERVERS)
+                .repaired_by(MAKE_HEALTHY, "lie {0} none"),
+            Tool::new(("Cause errors", "让服务器报错"), "lie {0} quick-error")
+                .on(SERVERS)
+                .repaired_by(MAKE_HEALTHY, "lie {0} none"),
+        ],
+        pace: Pace::steps_of_ms(1_000).or_wait_s(5),
+        best_moves: 1,
+        title: ("The broken server wins", "坏掉的服务器赢了"),
+        system: (
+            "The balancer sends each request to the server with the fewest unanswered ones. It does not look at what the servers answer.",
+            "均衡器把每个请求交给未答复请求最少的服务器。它不看服务器答复了什么。",
+        ),
+        goal: ("One server gets a third of the load", "一台服务器承担三分之一的请求"),
+        conditions: &[2],
+        hints: [
+            ("Which fault makes a server look idle?", "哪种故障会让服务器显得很空闲？"),
+            ("Cause errors at one server, and let about ten seconds pass.", "让一台服务器报错，然后等大约十秒。"),
+        ],
+        near_miss: None,
+        evidence: None,
+        flaw: (
+            "An error takes less time than real work. So the failing server always looked idle, and drew more requests than the healthy ones.",
+            "报错比真正干活快。所以出错的服务器总显得很空闲，得到的请求比正常的服务器还多。",
+        ),
+        remedy: (
+            "Let the balancer look at the answers. After several errors in a row it ejects the server, which means that it leaves it out for a while.",
+            "让均衡器查看答复。连续出错几次之后，就把这台服务器摘除，也就是暂时不再给它请求。",
+        ),
+        fix: Some(Fix {
+            settings: "passive=on",
+            names: [("Answers are ignored", "不看答复"), ("Errors eject a server", "出错就摘除")],
+            results: [("one gets a third", "一台得到三分之一"), ("none gets a third", "没有哪台得到三分之一")],
+            system: (
+                "The balancer sends each request to the server with the fewest unanswered ones. It leaves a server out for a while after several errors in a row.",
+                "均衡器把每个请求交给未答复请求最少的服务器。连续出错几次的服务器会被暂时摘除。",
+            ),
+            event: Some("ejects"),
+            settles_in: Micros::ZERO,
+        }),
+    },
+    Challenge {
+        lesson: "retry",
+        task: "storm",
+        settings: "",
+        start: "3s end",
+        picture: Picture::new(&["C*", "S"], 300.0, &[PlateRows::of("S", &["goodput", "queue", "stale"])])
+            .with_crowd(("20 clients", "20 个客户端")),
+        tools: &[
+            Tool::new(("Send one more payment", "再发一笔付款"), "request C1 pay 5"),
+            Tool::crash(("Crash the service", "让服务崩溃"), "S"),
+        ],
+        pace: Pace::steps_of_ms(1_000).or_wait_s(6),
+        best_moves: 2,
+        title: ("A storm that outlives its cause", "起因消失，风暴还在"),
+        system: (
+            "Twenty clients repeat every call that takes over 250\u{a0}ms. The service works through its queue, even on calls that they have given up.",
+            "二十个客户端会重发每个超过 250\u{a0}ms 的调用。服务按顺序处理积压的调用，连客户端已经放弃的也不例外。",
+        ),
+        goal: ("It stays swamped after a repair", "故障修复后，服务仍然不堪重负"),
+        conditions: &[0, 1, 2, 3],
+        hints: [
+            ("What do the clients pile up while the service is away?", "服务不在的时候，客户端会攒下什么？"),
+            (
+                "Crash the service for two seconds. Restart it, and let eleven seconds pass.",
+                "让服务崩溃两秒。重启它，然后等十一秒。",
+            ),
+        ],
+        near_miss: None,
+        evidence: None,
+        flaw: (
+            "Repeated calls made the queue so long that answers came too late. Each late answer caused more repeats, so the overload fed itself.",
+            "重发的调用让队列变得太长，答复都来不及。每个迟到的答复又引来更多重发，过载就这样自己维持了下去。",
+        ),
+        remedy: (
+            "Give each client a retry budget: it may repeat only a small share of its calls. The load then stays close to the usual one.",
+            "给每个客户端一份重试预算：它只能重发一小部分调用。这样负载就不会比平时高出多少。",
+        ),
+        fix: Some(Fix {
+            settings: "variant=none",
+            names: [("No retry budget", "没有重试预算"), ("With a retry budget", "有重试预算")],
+            results: [("swamped for ten seconds", "过载持续十秒"), ("no lasting overload", "过载没有持续")],
+            system: (
+                "Twenty clients repeat calls that take over 250\u{a0}ms. Each has a retry budget, so it can repeat only a small share of them.",
+                "二十个客户端会重发超过 250\u{a0}ms 的调用。每个客户端都有重试预算，所以只能重发一小部分。",
+            ),
+            event: Some("has spent its retry budget"),
+            settles_in: Micros::from_s(1),
+        }),
+    },
+];

@@ -1,0 +1,246 @@
+//! Challenges on data that several servers keep.
+
+use crate::sim::Micros;
+use crate::ui::model::challenge::picture::{Picture, PlateRows};
+use crate::ui::model::challenge::tools::Tool;
+use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
+
+const MODULES: &str = "M1 M2 M3";
+
+pub static CHALLENGES: [Challenge; 4] = [
+    Challenge {
+        lesson: "primary-backup",
+        task: "lose-one",
+        settings: "clients=1",
+        start: "0s latency all fixed 20ms\n500ms end",
+        picture: Picture::new(
+            &["C1 L", "S1 S2"],
+            140.0,
+            &[PlateRows::of("S", &["log"]).with_role(), PlateRows::of("C", &["errand"])],
+        ),
+        tools: &[
+            Tool::new(("Write x = 1", "写入 x = 1"), "request C1 put x 1"),
+            Tool::crash(("Crash a server", "让服务器崩溃"), "S1 S2"),
+        ],
+        pace: Pace::EVENTS,
+        best_moves: 2,
+        title: ("Lose a write that was answered", "弄丢已答复的写入"),
+        system: (
+            "The primary server puts a write in its log, answers “written”, and copies it to the backup later. If it falls silent, the view service names a new line-up, called a view.",
+            "主节点把写入记进日志，答复“已写入”，过后才复制给备节点。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
+        ),
+        goal: ("The new primary lacks an answered write", "新的主节点缺少一次已答复的写入"),
+        conditions: &[],
+        hints: [
+            ("For how long does only one server have the write?", "有多长时间只有一台服务器存着这次写入？"),
+            ("Write, and crash S1 as soon as it has answered. Then go on.", "写入，等 S1 一答复就让它崩溃。然后继续。"),
+        ],
+        near_miss: Some(NearMiss {
+            event: "S2 stores",
+            why: (
+                "The backup has the write now, so it is too late to lose it.",
+                "备节点已经有了这次写入，现在再想弄丢就晚了。",
+            ),
+        }),
+        evidence: None,
+        flaw: (
+            "The primary said “written” while it had the only copy. The server that took over had never heard of the write.",
+            "主节点答复“已写入”时，只有它自己存着这次写入。接手的服务器从没听说过它。",
+        ),
+        remedy: (
+            "Answer only after the backup has the write too. Every write then takes longer.",
+            "等备节点也有了这次写入再答复。这样每次写入都会慢一些。",
+        ),
+        fix: Some(Fix {
+            settings: "wait=all",
+            names: [("Answers first", "先答复"), ("Waits for the backup", "等待备节点")],
+            results: [
+                ("an answered write is lost", "已答复的写入丢了"),
+                ("no answered write is lost", "已答复的写入没有丢"),
+            ],
+            system: (
+                "The primary server answers a write only after the backup has it too. If it falls silent, the view service names a new line-up, called a view.",
+                "主节点要等备节点也有了写入才答复。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
+            ),
+            event: Some("S2 stores"),
+            settles_in: Micros::from_s(2),
+        }),
+    },
+    Challenge {
+        lesson: "quorum-replication",
+        task: "stale-read",
+        settings: "repair=off compare_ms=0 read_fan=r",
+        start: "0s latency all fixed 20ms\n100ms end",
+        picture: Picture::new(
+            &["C1 S3 C2", "S1 - S2"],
+            108.0,
+            &[PlateRows::of("S", &["copy"]).labelled(("has", "存有")), PlateRows::of("C", &["errand"])],
+        ),
+        tools: &[
+            Tool::new(("Write at S1", "在 S1 写入"), "request C1 put 1"),
+            Tool::new(("Read at S2", "在 S2 读取"), "request C2 get"),
+            Tool::HOLD,
+        ],
+        pace: Pace::EVENTS,
+        best_moves: 3,
+        title: ("Written, and not to be found", "写入了，却读不到"),
+        system: (
+            "Three servers keep copies of x. A write is answered once one of them has it, and a read is answered from one copy.",
+            "三台服务器各存一份 x。只要有一台存下，写入就得到答复；读取也只看一份。",
+        ),
+        goal: ("A read misses a write that was answered before it began", "写入得到答复之后才开始的读取，没有读到它"),
+        conditions: &[],
+        hints: [
+            ("Which message brings the write to the server that is read?", "是哪条消息把写入带给被读取的那台服务器？"),
+            (
+                "Write, and hold up “store” from S1 to S2. Read after C1 has its answer.",
+                "写入，扣住 S1 发给 S2 的那条消息。等 C1 得到答复后再读取。",
+            ),
+        ],
+        near_miss: Some(NearMiss {
+            event: "“read at S2” ends with “–”",
+            why: (
+                "That read found nothing, but it began before any write was answered.",
+                "这次读取什么也没读到，但它开始时还没有写入得到答复。",
+            ),
+        }),
+        evidence: None,
+        flaw: (
+            "The write waited for one server, and the read was answered from the copy of another. Nothing made the two meet.",
+            "写入只等了一台服务器，读取看的是另一台上的那份。没有任何规则保证两者相遇。",
+        ),
+        remedy: (
+            "Let a write wait for two servers, and a read ask two. Among three, any two pairs share a server.",
+            "让写入等两台服务器，读取也问两台。三台之中，任意两组两台必有一台相同。",
+        ),
+        fix: Some(Fix {
+            settings: "r=2 w=2",
+            names: [("One of three", "三台中的一台"), ("Two of three", "三台中的两台")],
+            results: [("the write is missed", "没读到写入"), ("no answered write is missed", "没有漏掉已答复的写入")],
+            system: (
+                "Three servers keep copies of x. A write is answered once two of them have it, and a read takes the newer of two copies.",
+                "三台服务器各存一份 x。有两台存下，写入才得到答复；读取在两份中取较新的。",
+            ),
+            event: None,
+            settles_in: Micros::from_s(1),
+        }),
+    },
+    Challenge {
+        lesson: "consistent-hashing",
+        task: "break-machine",
+        settings: "",
+        start: "100ms request C1 put k2 1\n200ms request C1 put k3 1\n300ms request C1 put k4 1\n600ms end",
+        picture: Picture::new(&["S1 S2 S3", "C1 R1 -", "S4 - S5"], 112.0, &[PlateRows::of("S", &["keys"])]),
+        tools: &[
+            Tool::new(("Read a key", "读取键"), "request C1 get {0}").on("k2 k3 k4"),
+            Tool::crash(("Crash a node", "让节点崩溃"), "S1 S2 S3 S4 S5").at_once(2),
+        ],
+        pace: Pace::EVENTS,
+        best_moves: 2,
+        title: ("Three copies, two crashes", "三份副本，两次崩溃"),
+        system: (
+            "The router keeps three copies of each key (k2, k3, k4), so that two nodes may crash. It picks their places by a hash, and may pick one node twice.",
+            "路由器为每个键（k2、k3、k4）保存三份副本，好让两个节点崩溃也不要紧。它按哈希值选位置，可能两次选中同一个节点。",
+        ),
+        goal: ("Two crashes leave a key on no running node", "两次崩溃之后，有个键不在任何运行中的节点上"),
+        conditions: &[],
+        hints: [
+            ("On how many nodes is each key?", "每个键各在几个节点上？"),
+            (
+                "Only S4 and S5 have k3. Crash both, before time passes.",
+                "只有 S4 和 S5 存着 k3。趁时间还没过去，让两者都崩溃。",
+            ),
+        ],
+        near_miss: Some(NearMiss {
+            event: "counts it as failed",
+            why: (
+                "The router has noticed a crash, and now has new copies made.",
+                "路由器已经发现了崩溃，正在补做副本。",
+            ),
+        }),
+        evidence: None,
+        flaw: (
+            "Two of the key's three copies had their place on the same node. So the key could survive one crash, and not two.",
+            "这个键的三份副本里，有两份落在同一个节点上。所以它只经得起一次崩溃，经不起两次。",
+        ),
+        remedy: (
+            "When placing a copy, skip every node that already has one.",
+            "放置副本时，跳过已经有一份副本的节点。",
+        ),
+        fix: Some(Fix {
+            settings: "variant=none",
+            names: [("Any three places", "任意三个位置"), ("Three different nodes", "三个不同的节点")],
+            results: [
+                ("a key cannot be read", "有个键读不到了"),
+                ("every key is on a running node", "每个键都还在运行中的节点上"),
+            ],
+            system: (
+                "The router keeps three copies of each key (k2, k3, k4), so that two nodes may crash. It puts them on three different nodes.",
+                "路由器为每个键（k2、k3、k4）保存三份副本，好让两个节点崩溃也不要紧。它把副本放在三个不同的节点上。",
+            ),
+            event: None,
+            settles_in: Micros::from_ms(100),
+        }),
+    },
+    Challenge {
+        lesson: "voting",
+        task: "break-silence",
+        settings: "",
+        start: "0s latency all fixed 20ms",
+        picture: Picture::new(
+            &["C - V", MODULES],
+            112.0,
+            &[PlateRows::of("M", &["answer"]), PlateRows::of("V", &["output"]), PlateRows::of("C", &["result"])],
+        ),
+        tools: &[
+            Tool::new(("Ask for 7²", "计算 7²"), "request C compute 7"),
+            Tool::new(("Make one wrong", "让模块算错"), "lie {0} wrong")
+                .on(MODULES)
+                .repaired_by(("Repair {0}", "修好 {0}"), "lie {0} none"),
+            Tool::crash(("Crash a module", "让模块崩溃"), MODULES).at_once(2),
+        ],
+        pace: Pace::EVENTS,
+        best_moves: 4,
+        title: ("A majority of one", "一票的多数"),
+        system: (
+            "Three computers, called modules, square the same number. The voter takes the majority of the answers that came.",
+            "三台计算机（叫作模块）计算同一个数的平方。表决器在收到的答案中取多数。",
+        ),
+        goal: ("The client gets a wrong result", "客户端得到错误的结果"),
+        conditions: &[],
+        hints: [
+            ("When is a single answer a majority?", "什么时候一个答案就算多数？"),
+            (
+                "Make one module wrong, and crash the other two. Then ask.",
+                "让一个模块算错，再让另外两个崩溃。然后发起计算。",
+            ),
+        ],
+        near_miss: Some(NearMiss {
+            event: "no majority",
+            why: (
+                "The voter found no majority, so it gave no result at all.",
+                "表决器没有找到多数，所以没有给出任何结果。",
+            ),
+        }),
+        evidence: None,
+        flaw: (
+            "The voter counted only the answers that came. With the other two modules silent, one wrong answer was a majority.",
+            "表决器只数收到的答案。另外两个模块一沉默，一个错误的答案就成了多数。",
+        ),
+        remedy: (
+            "Ask for a majority of all three modules, whether they answer or not. Without one, give no result.",
+            "要求全部三个模块中的多数，不管它们有没有答复。凑不够就不给结果。",
+        ),
+        fix: Some(Fix {
+            settings: "variant=none",
+            names: [("Most of those that came", "收到的答案中的多数"), ("Two of all three", "全部三个中的两个")],
+            results: [("a wrong result", "结果错误"), ("no wrong result", "没有错误的结果")],
+            system: (
+                "Three computers, called modules, square the same number. The voter gives a result only if two of them agree.",
+                "三台计算机（叫作模块）计算同一个数的平方。只有两个模块一致，表决器才给出结果。",
+            ),
+            event: Some("finds no majority"),
+            settles_in: Micros::from_s(1),
+        }),
+    },
+];

@@ -1,0 +1,125 @@
+//! Challenges: tasks for someone who has had no course, each with a prepared start, a few tools and a fix.
+//!
+//! A [`Challenge`] is a row of `list/`. An [`Attempt`](attempt::Attempt) is a run of one, which stands still until the
+//! learner makes a *move* with a tool, or lets time pass.
+
+pub mod address;
+pub mod attempt;
+mod events;
+pub mod fix;
+pub mod list;
+pub mod picture;
+pub mod playback;
+pub mod progress;
+pub mod setup;
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;
+pub mod tools;
+
+use crate::i18n::Lang;
+use crate::sim::Micros;
+use picture::Picture;
+use tools::Tool;
+
+/// A text in English and in Chinese.
+pub type Words = (&'static str, &'static str);
+
+pub fn in_lang((english, chinese): Words, lang: Lang) -> &'static str {
+    lang.pick(english, chinese)
+}
+
+pub struct Challenge {
+    pub lesson: &'static str,
+    pub task: &'static str,
+    /// What it sets besides the task's settings, as `key=value` with spaces between.
+    pub settings: &'static str,
+    /// The script that has run before the first move.
+    pub start: &'static str,
+    pub picture: Picture,
+    pub tools: &'static [Tool],
+    pub pace: Pace,
+    /// The fewest moves known to solve it.
+    pub best_moves: usize,
+    pub title: Words,
+    /// What the system does, and what is weak about it.
+    pub system: Words,
+    pub goal: Words,
+    /// The indexes of the task's conditions that are shown below the goal.
+    pub conditions: &'static [usize],
+    /// A question, and then what to do.
+    pub hints: [Words; 2],
+    pub near_miss: Option<NearMiss>,
+    /// If the harm is seen only after the task's goal is reached: a part of the English sentence of that event.
+    pub evidence: Option<&'static str>,
+    /// What went wrong, in words that are true of every solution.
+    pub flaw: Words,
+    /// The fix, or why there is none.
+    pub remedy: Words,
+    pub fix: Option<Fix>,
+}
+
+/// There is only one of each.
+impl PartialEq for Challenge {
+    fn eq(&self, other: &Self) -> bool {
+        core::ptr::eq(self, other)
+    }
+}
+
+impl Challenge {
+    /// Its name in addresses and in the stored progress.
+    pub fn id(&self) -> String {
+        format!("{}/{}", self.lesson, self.task)
+    }
+}
+
+/// How the learner lets time pass.
+#[derive(Copy, Clone, PartialEq)]
+pub struct Pace {
+    /// The span of one press, where events are too many to go through. Without it, a press plays to the next event.
+    pub step: Option<Micros>,
+    /// The span of a second button, for long waits.
+    pub long_wait: Option<Micros>,
+}
+
+impl Pace {
+    pub const EVENTS: Self = Self { step: None, long_wait: None };
+
+    pub const fn steps_of_ms(ms: u64) -> Self {
+        Self { step: Some(Micros::from_ms(ms)), long_wait: None }
+    }
+
+    pub const fn or_wait_s(self, seconds: u64) -> Self {
+        Self { long_wait: Some(Micros::from_s(seconds)), ..self }
+    }
+}
+
+/// A likely try that does not count.
+#[derive(Copy, Clone)]
+pub struct NearMiss {
+    /// A part of the English sentence of the event that gives it away.
+    pub event: &'static str,
+    pub why: Words,
+}
+
+/// The repaired system.
+pub struct Fix {
+    /// What it changes in the challenge's settings.
+    pub settings: &'static str,
+    /// The names of the flawed system and of the repaired one.
+    pub names: [Words; 2],
+    /// The result of a run that reaches the goal, and of one that does not.
+    pub results: [Words; 2],
+    /// Takes the place of [`Challenge::system`].
+    pub system: Words,
+    /// A part of the English sentence of the event in which the fix is seen at work, if there is such an event.
+    pub event: Option<&'static str>,
+    /// For how long a replay goes on after the moment of the harm.
+    pub settles_in: Micros,
+}
+
+/// Which system is played.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub enum System {
+    Flawed,
+    Repaired,
+}

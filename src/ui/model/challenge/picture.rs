@@ -1,0 +1,259 @@
+//! What a challenge draws: some of the lesson's nodes, some of their facts, and in a race their steps.
+
+use super::{System, Words, in_lang};
+use crate::i18n::Lang;
+use crate::scene::{Fact, Form, Piece, Scene, Spot, Tint, Zone};
+use crate::session::Session;
+use crate::sim::{Micros, NodeId};
+use crate::ui::model::thing::Thing;
+use kit::board::Staging;
+use kit::session::RunReader;
+
+/// The heights that the kit gives a plate's head with its padding, and each of its rows.
+const HEAD_PX: f64 = 50.0;
+const ROW_PX: f64 = 25.0;
+/// The room that a message needs between two rows of plates, and the stage's margins.
+const GAP_PX: f64 = 48.0;
+const MARGINS_PX: f64 = 30.0;
+/// The least width of a plate that has a row to itself.
+const LONE_WIDTH_PX: f64 = 190.0;
+/// Of more links than this, only those that are used or cut are drawn.
+const LINKS_MAX: usize = 7;
+/// The part of the stage's height that a crowd takes.
+const CROWD_HEIGHT: f64 = 0.12;
+
+#[derive(Copy, Clone)]
+pub struct Picture {
+    /// The nodes' names, row by row, with spaces between. `-` leaves a place empty, and `C*` is a crowd of all nodes
+    /// whose names begin with `C`, drawn as dots.
+    pub grid: &'static [&'static str],
+    pub width_px: f64,
+    pub plates: &'static [PlateRows],
+    /// The caption of the crowd.
+    pub crowd: Option<Words>,
+    /// False if the nodes of a row never talk to each other, so that their links would only be in the way.
+    has_links_in_rows: bool,
+}
+
+/// What the plates of some nodes show.
+pub struct PlateRows {
+    /// How the nodes' names begin.
+    nodes: &'static str,
+    /// The id of one of the lesson's facts for each row. Of `a|b`, it shows the first that the node has.
+    facts: &'static [&'static str],
+    /// A plainer label for the first fact, which then keeps only the first piece of its value.
+    label: Option<Words>,
+    /// Whether the node's role is shown, such as "leader".
+    has_role: bool,
+    steps: &'static [Step],
+    /// Whether the repaired system takes the last two steps in the other order.
+    fix_swaps_steps: bool,
+}
+
+/// One of the things that a node does in turn.
+pub struct Step {
+    pub name: Words,
+    /// The node is at this step while its role or a value of its state, in English, is one of these.
+    pub states: &'static [&'static str],
+}
+
+impl PlateRows {
+    pub const fn of(nodes: &'static str, facts: &'static [&'static str]) -> Self {
+        Self { nodes, facts, label: None, has_role: false, steps: &[], fix_swaps_steps: false }
+    }
+
+    pub const fn labelled(self, label: Words) -> Self {
+        Self { label: Some(label), ..self }
+    }
+
+    pub const fn with_role(self) -> Self {
+        Self { has_role: true, ..self }
+    }
+
+    pub const fn with_steps(self, steps: &'static [Step]) -> Self {
+        Self { steps, ..self }
+    }
+
+    pub const fn swapped_by_fix(self) -> Self {
+        Self { fix_swaps_steps: true, ..self }
+    }
+
+    fn count(&self) -> usize {
+        self.facts.len() + self.steps.len()
+    }
+
+    /// The steps in their order, and the index of the present one.
+    fn steps_of(&self, reader: RunReader, node: NodeId, system: System) -> (Vec<&Step>, Option<usize>) {
+        let mut steps = Vec::from_iter(self.steps);
+        if let (true, [.., first, second]) = (self.fix_swaps_steps && system == System::Repaired, &mut steps[..]) {
+            core::mem::swap(first, second);
+        }
+        let (role, plate) = reader.plate(node, Lang::En);
+        let shown = plate.facts.into_iter().flat_map(|fact| fact.value);
+        let mut states =
+            Vec::from_iter(shown.filter_map(|it| if let Piece::Words(words) = it { Some(words) } else { None }));
+        states.extend(reader.own_state(node, Lang::En).rows.into_iter().map(|row| row.value).chain([role]));
+        let present = steps.iter().position(|step| states.iter().any(|state| step.states.contains(&state.as_str())));
+        (steps, present)
+    }
+
+    /// A row for each step, with those done and the present one marked.
+    fn step_rows(&self, reader: RunReader, node: NodeId, system: System, lang: Lang) -> Vec<Fact> {
+        let (steps, present) = self.steps_of(reader, node, system);
+        let row = |(index, step): (usize, &&Step)| {
+            let name = in_lang(step.name, lang);
+            match present {
+                Some(at) if index == at => Fact::new("step", "", vec![Piece::Chip(format!("▸ {name}"), Tint(5))]),
+                Some(at) if index < at => Fact::words("step", name, "✓"),
+                _ => Fact::new("step", name, Vec::new()),
+            }
+        };
+        steps.iter().enumerate().map(row).collect()
+    }
+}
+
+/// Whether a place of the grid has this node.
+fn holds(place: &str, name: &str) -> bool {
+    place.strip_suffix('*').map_or(place == name, |start| name.starts_with(start))
+}
+
+impl Picture {
+    pub const fn new(grid: &'static [&'static str], width_px: f64, plates: &'static [PlateRows]) -> Self {
+        Self { grid, width_px, plates, crowd: None, has_links_in_rows: true }
+    }
+
+    pub const fn with_crowd(self, caption: Words) -> Self {
+        Self { crowd: Some(caption), ..self }
+    }
+
+    pub const fn without_links_in_rows(self) -> Self {
+        Self { has_links_in_rows: false, ..self }
+    }
+
+    fn row_of(&self, name: &str) -> Option<usize> {
+        self.grid.iter().position(|row| row.split(' ').any(|place| holds(place, name)))
+    }
+
+    pub fn draws(&self, name: &str) -> bool {
+        self.row_of(name).is_some()
+    }
+
+    fn plate_of(&self, name: &str) -> Option<&'static PlateRows> {
+        self.plates.iter().find(|rows| name.starts_with(rows.nodes))
+    }
+
+    /// The name and the present step of each node that is at one.
+    pub fn present_steps(&self, run: &dyn Session, system: System) -> Vec<(String, Words)> {
+        let present = |(id, name, _): (NodeId, String, bool)| {
+            let rows = self.plate_of(&name).filter(|rows| !rows.steps.is_empty())?;
+            let (steps, present) = rows.steps_of(RunReader::of(run)?, id, system);
+            Some((name, steps[present?].name))
+        };
+        run.nodes().into_iter().filter_map(present).collect()
+    }
+
+    /// The least height of a stage on which no plate loses a row.
+    pub fn height_px(&self) -> f64 {
+        let rows = |row: &&str| row.split(' ').filter_map(|name| self.plate_of(name)).map(PlateRows::count).max();
+        let plates: f64 = self.grid.iter().map(|row| HEAD_PX + ROW_PX * rows(row).unwrap_or(0) as f64).sum();
+        plates + GAP_PX * (self.grid.len() - 1) as f64 + MARGINS_PX
+    }
+
+    /// Lost messages stay for `linger`.
+    pub fn draw(&self, run: &dyn Session, system: System, linger: Micros, lang: Lang) -> Drawing {
+        let mut staging = run.staging(linger, None, lang);
+        let nodes = Vec::from_iter(staging.scene.nodes.iter().filter(|it| self.draws(&it.name)).map(|it| it.id));
+        let Scene { nodes: all, links, .. } = &mut staging.scene;
+        let row = |id: NodeId| self.row_of(&all[id.index()].name);
+        links.retain(|link| self.has_links_in_rows || row(link.a) != row(link.b));
+        keep_only(&mut staging, &nodes);
+        for ((node, plate), id) in staging.scene.nodes.iter_mut().zip(&mut staging.plates).zip(&nodes) {
+            let (Some(rows), Some(reader)) = (self.plate_of(&node.name), RunReader::of(run)) else {
+                plate.facts.clear();
+                node.glance.role.clear();
+                node.signs.clear();
+                continue;
+            };
+            let find = |id: &str| plate.facts.iter().find(|fact| fact.id == id);
+            let facts = rows.facts.iter().filter_map(|ids| ids.split('|').find_map(find)).cloned();
+            plate.facts = facts.collect();
+            if let Some((label, fact)) = rows.label.zip(plate.facts.first_mut()) {
+                fact.label = in_lang(label, lang);
+                fact.value.truncate(1);
+            }
+            plate.facts.splice(0..0, rows.step_rows(reader, *id, system, lang));
+            if !rows.has_role {
+                node.glance.role.clear();
+            }
+        }
+        staging.zones = self.zones(&staging, lang);
+        Drawing { staging, nodes }
+    }
+
+    fn zones(&self, staging: &Staging, lang: Lang) -> Vec<Zone> {
+        let share = |index: usize, count: usize| if count > 1 { index as f64 / (count - 1) as f64 } else { 0.5 };
+        let mut zones = Vec::new();
+        for (row, line) in self.grid.iter().enumerate() {
+            for (column, place) in line.split(' ').enumerate().filter(|(_, place)| *place != "-") {
+                let nodes = staging.scene.nodes.iter().filter(|node| holds(place, &node.name)).map(|node| node.id);
+                let (x, y) = (share(column, line.split(' ').count()), share(row, self.grid.len()));
+                let width_px = if line.contains(' ') { self.width_px } else { self.width_px.max(LONE_WIDTH_PX) };
+                let rows = self.plate_of(place).map_or(0, PlateRows::count) as u8;
+                let (zone, spot) = match self.crowd.filter(|_| place.ends_with('*')) {
+                    Some(caption) => (
+                        Zone::of(Form::Grid, nodes).captioned(in_lang(caption, lang)),
+                        Spot::on_stage().x(0.05..=0.95).y(y..=y + CROWD_HEIGHT),
+                    ),
+                    None => {
+                        (Zone::of(Form::Line, nodes), Spot::on_stage().x(x).y(y).box_width_px(width_px).box_rows(rows))
+                    }
+                };
+                zones.push(zone.on_laptop(spot).on_phone(spot));
+            }
+        }
+        zones
+    }
+}
+
+/// A stage has its nodes' ids as indexes, so those that are drawn are numbered anew.
+pub struct Drawing {
+    pub staging: Staging,
+    /// The run's id of each node that is drawn.
+    pub nodes: Vec<NodeId>,
+}
+
+fn renumbered(nodes: &[NodeId], id: NodeId) -> Option<NodeId> {
+    nodes.iter().position(|known| *known == id).map(|index| NodeId(index as u16))
+}
+
+/// A thing of the run, as a stage with these nodes knows it.
+pub fn on_stage(nodes: &[NodeId], thing: Thing) -> Option<Thing> {
+    Some(match thing {
+        Thing::Node(id) => Thing::Node(renumbered(nodes, id)?),
+        Thing::Link(a, b) => Thing::Link(renumbered(nodes, a)?, renumbered(nodes, b)?),
+        Thing::Message(_) => thing,
+    })
+}
+
+/// Leaves only these nodes, with the links and messages between them.
+fn keep_only(staging: &mut Staging, nodes: &[NodeId]) {
+    let renumber = |id: &mut NodeId| renumbered(nodes, *id).map(|new| *id = new).is_some();
+    let Staging { mut scene, plates, capsules, periodic, mut transient_links, mut servers, stepped_at, .. } =
+        core::mem::take(staging);
+    let plates = nodes.iter().map(|id| plates[id.index()].clone()).collect();
+    scene.nodes.retain_mut(|node| renumber(&mut node.id));
+    scene.links.retain_mut(|link| renumber(&mut link.a) && renumber(&mut link.b));
+    if scene.links.len() > LINKS_MAX {
+        scene.links.retain(|link| link.used || link.cut_ab || link.cut_ba);
+    }
+    let messages = core::mem::take(&mut scene.messages).into_iter().zip(capsules);
+    let kept = messages
+        .filter_map(|(mut it, capsule)| (renumber(&mut it.from) && renumber(&mut it.to)).then_some((it, capsule)));
+    let capsules;
+    (scene.messages, capsules) = kept.unzip();
+    (scene.backdrop, scene.sets) = Default::default();
+    transient_links.retain_mut(|(a, b)| renumber(a) && renumber(b));
+    servers.retain_mut(renumber);
+    *staging =
+        Staging { scene, plates, capsules, periodic, transient_links, servers, stepped_at, ..Staging::default() };
+}

@@ -1,0 +1,246 @@
+//! Plays every challenge as the page does.
+
+mod random;
+mod shortest;
+
+use super::address::{self, Asked};
+use super::attempt::{Attempt, Refusal};
+use super::fix::Replay;
+use super::playback::Playback;
+use super::progress::Progress;
+use super::{Challenge, System, in_lang, list};
+use crate::i18n::Lang;
+use crate::lessons::{Opening, find};
+use crate::scene::Point;
+use crate::sim::{Input, Micros, NodeFault, NodeId};
+use crate::ui::model::route::challenge_hash;
+use kit::board::{Board, Layout, Showing};
+use kit::session::Playable;
+use std::fmt::Write;
+
+/// The press `on` gives up after so many events.
+const ON_MAX: usize = 40;
+
+fn opening(challenge: &Challenge) -> &'static Opening {
+    find(challenge.lesson).unwrap().opening
+}
+
+fn begin(challenge: &'static Challenge, system: System) -> Attempt {
+    Attempt::new(challenge, system, opening(challenge))
+}
+
+/// The presses of the best solution, and those of the near miss.
+fn scripts(challenge: &Challenge) -> (&'static str, Option<&'static str>) {
+    let line = include_str!("scripts.txt").lines().find_map(|line| line.strip_prefix(&format!("{}: ", challenge.id())));
+    let line = line.unwrap_or_else(|| panic!("{} has no script", challenge.id()));
+    line.split_once(" ! ").map_or((line, None), |(best, near_miss)| (best, Some(near_miss)))
+}
+
+/// Calls `seen` after each press, with its playback.
+fn play(attempt: &mut Attempt, presses: &str, seen: &mut dyn FnMut(&Attempt, &str, Playback)) {
+    for press in presses.split(", ") {
+        let (verb, rest) = press.split_once(' ').unwrap_or((press, ""));
+        let count = match verb {
+            "on" => ON_MAX,
+            "next" => rest.parse().unwrap_or(1),
+            _ => 1,
+        };
+        for _ in 0..count {
+            let playback =
+                match verb {
+                    _ if attempt.is_solved() => None,
+                    "on" | "next" => attempt.forward(),
+                    "wait" => attempt.wait(attempt.challenge.pace.long_wait.unwrap()),
+                    _ => {
+                        let mut offers = attempt.buttons(Lang::En).into_iter().flat_map(|button| button.offers);
+                        let is_for_message = ["drop", "hold", "release"].contains(&verb);
+                        let offer = offers.find(|it| {
+                            it.act == press || is_for_message && it.act.starts_with(verb) && it.label.contains(rest)
+                        });
+                        Some(attempt.make(
+                            &offer.unwrap_or_else(|| panic!("{}: `{press}` is not offered", attempt.challenge.id())),
+                        ))
+                    }
+                };
+            let Some(playback) = playback else { break };
+            seen(attempt, if count > 1 { "next" } else { press }, playback);
+        }
+    }
+}
+
+fn solved(challenge: &'static Challenge) -> Attempt {
+    let mut attempt = begin(challenge, System::Flawed);
+    play(&mut attempt, scripts(challenge).0, &mut |_, _, _| ());
+    attempt
+}
+
+#[test]
+fn the_best_known_solution_wins_and_playing_on_without_a_move_does_not() {
+    assert_eq!(list::all().count(), 20);
+    for challenge in list::all() {
+        let (attempt, id) = (solved(challenge), challenge.id());
+        assert_eq!((attempt.is_solved(), attempt.move_count()), (true, challenge.best_moves), "{id}");
+        assert!((2..=5).contains(&challenge.tools.len()), "{id}");
+        let mut idle = begin(challenge, System::Flawed);
+        play(&mut idle, "on", &mut |_, _, _| ());
+        assert!(!idle.is_solved(), "{id}");
+    }
+}
+
+#[test]
+fn the_best_solution_does_no_harm_on_the_fix_and_the_fix_is_seen_at_work() {
+    for challenge in list::all() {
+        let (replay, id) = (Replay::of(&solved(challenge), opening(challenge)), challenge.id());
+        assert_eq!(replay.is_some(), challenge.fix.is_some(), "{id}");
+        let Some((replay, _)) = replay else { continue };
+        let sentences = replay.sentences(Lang::En).join(" ");
+        assert!(!replay.is_broken && !sentences.contains("not possible"), "{id}: {sentences}");
+        assert!(replay.fix.event.is_none_or(|part| sentences.contains(part)), "{id}: {sentences}");
+    }
+}
+
+#[test]
+fn a_fix_that_changes_nothing_is_found_broken() {
+    for challenge in list::all() {
+        let Some(fix) = &challenge.fix else { continue };
+        let fix = Some(super::Fix { settings: "", ..*fix });
+        let unfixed = Box::leak(Box::new(Challenge { fix, ..*challenge }));
+        let (replay, _) = Replay::of(&solved(unfixed), opening(challenge)).unwrap();
+        assert!(replay.is_broken && replay.sentences(Lang::En).is_empty(), "{}", challenge.id());
+    }
+}
+
+#[test]
+fn a_near_miss_is_explained_and_never_on_the_way_to_the_best_solution() {
+    for challenge in list::all() {
+        let ((best, near_miss), id) = (scripts(challenge), challenge.id());
+        assert_eq!(near_miss.is_some(), challenge.near_miss.is_some(), "{id}");
+        play(&mut begin(challenge, System::Flawed), best, &mut |it, press, _| {
+            assert_eq!(it.near_miss(), None, "{id}: {press}")
+        });
+        let mut attempt = begin(challenge, System::Flawed);
+        near_miss.inspect(|presses| play(&mut attempt, presses, &mut |_, _, _| ()));
+        assert_eq!(attempt.near_miss().is_some(), near_miss.is_some(), "{id}");
+    }
+}
+
+#[test]
+fn a_playback_ends_where_the_run_stands_and_undo_goes_back_press_by_press() {
+    for challenge in list::all() {
+        let mut attempt = begin(challenge, System::Flawed);
+        let moment = |it: &Attempt| (it.run().digest(), it.run().status().now, it.move_count(), it.is_solved());
+        let mut moments = vec![moment(&attempt)];
+        play(&mut attempt, scripts(challenge).0, &mut |attempt, press, mut playback| {
+            while playback.frame(16.0) {}
+            assert_eq!(playback.run.digest(), attempt.run().digest(), "{}: {press}", challenge.id());
+            moments.push(moment(attempt));
+        });
+        while let Some(expected) = moments.pop() {
+            assert_eq!((moment(&attempt), attempt.can_undo()), (expected, !moments.is_empty()), "{}", challenge.id());
+            attempt.undo();
+        }
+    }
+}
+
+#[test]
+fn every_node_is_drawn_with_all_its_rows_on_a_phone() {
+    for (challenge, lang) in list::all().flat_map(|it| Lang::ALL.map(|lang| (it, lang))) {
+        let (picture, id) = (&challenge.picture, challenge.id());
+        play(&mut begin(challenge, System::Flawed), scripts(challenge).0, &mut |attempt, press, _| {
+            let staging = picture.draw(attempt.run(), System::Flawed, Micros::ZERO, lang).staging;
+            let mut layout = Layout::default();
+            layout.update(&staging, Point { x: 390.0, y: picture.height_px() });
+            let showing = Showing { now: attempt.run().status().now, resting: true, lang, name_of: &|_| None };
+            for (figure, plate) in Board::new(staging.clone(), &layout, showing).figures.iter().zip(&staging.plates) {
+                let rows_px = 25.0 * plate.facts.len() as f64;
+                assert!(figure.is_dot || figure.area.size.y > 40.0 + rows_px, "{id}, {press}: {}", figure.words);
+                assert_eq!(figure.is_dot, picture.crowd.is_some() && plate.kind != staging.plates[0].kind, "{id}");
+            }
+        });
+    }
+}
+
+/// What a learner reads during each best solution, and the link that it ends with.
+#[test]
+fn the_solutions_read_as_recorded() {
+    let mut text = String::new();
+    for challenge in list::all() {
+        let mut attempt = begin(challenge, System::Flawed);
+        writeln!(text, "{}", challenge.id()).unwrap();
+        play(&mut attempt, scripts(challenge).0, &mut |attempt, press, _| {
+            writeln!(text, "{}", format!("  {press}: {}", attempt.news(2, Lang::En).join(" ")).trim_end()).unwrap();
+        });
+        if let Some((replay, _)) = Replay::of(&attempt, opening(challenge)) {
+            let result = in_lang(replay.fix.results[usize::from(!replay.is_broken)], Lang::En);
+            writeln!(
+                text,
+                "{}",
+                format!("  on the fix, {result}: {}", replay.sentences(Lang::En).join(" ")).trim_end()
+            )
+            .unwrap();
+        }
+    }
+    if std::env::var_os("NETSPLIT_WRITE").is_some() {
+        return std::fs::write("src/ui/model/challenge/tests/recorded.txt", text).unwrap();
+    }
+    assert_eq!(text, include_str!("recorded.txt"), "after a deliberate change, run this with NETSPLIT_WRITE=1");
+}
+
+/// `links.txt` is only ever appended to.
+#[test]
+fn shared_solutions_stay_solved() {
+    let mut unshared = Vec::from_iter(list::all().map(Challenge::id));
+    for hash in include_str!("links.txt").lines() {
+        let Asked::Challenge(challenge, Some(link)) = address::parse(hash, &Progress::default()) else {
+            panic!("{hash}")
+        };
+        assert!(Attempt::of_link(challenge, link, opening(challenge)).unwrap().is_solved(), "{hash}");
+        unshared.retain(|id| *id != challenge.id());
+    }
+    let missing = list::all().filter(|it| unshared.contains(&it.id()));
+    let lines = missing.map(|it| challenge_hash(&it.id(), Some(&solved(it).run().link().unwrap())) + "\n");
+    assert!(unshared.is_empty(), "add to links.txt:\n{}", String::from_iter(lines));
+}
+
+#[test]
+fn a_link_is_refused_if_it_is_damaged_or_has_a_move_that_no_tool_offers() {
+    let (first, second) = (list::all().next().unwrap(), list::all().nth(1).unwrap());
+    let refusal = |link: &str| Attempt::of_link(first, link, opening(first)).err();
+    let link = solved(first).run().link().unwrap();
+    assert_eq!((refusal(&link), refusal(&link[..link.len() - 5])), (None, Some(Refusal::Damaged)));
+    assert_eq!(refusal(&solved(second).run().link().unwrap()), Some(Refusal::OtherRun));
+    let mut run = begin(first, System::Flawed).run().fork().unwrap();
+    run.inject(Input::node(NodeId(0), NodeFault::Crash)).unwrap();
+    assert_eq!(refusal(&run.link().unwrap()), Some(Refusal::OtherRun));
+}
+
+#[test]
+fn addresses_lead_to_the_list_a_challenge_or_a_message() {
+    let progress = Progress::default().with("retry/charged-twice", 2);
+    let asked = |hash: &str| match address::parse(hash, &progress) {
+        Asked::List => "list".to_owned(),
+        Asked::Challenge(challenge, link) => format!("{} {link:?}", challenge.task),
+        Asked::Unknown(id) => format!("unknown {id}"),
+    };
+    for (hash, expected) in [
+        ("#/challenges", "list"),
+        ("#/challenges/?lang=zh", "list"),
+        ("#/challenges).", "list"),
+        ("#/challenges/next", "failed-but-charged None"),
+        ("#/challenges/retry/storm/", "storm None"),
+        ("#/challenges/retry/storm%E3%80%82", "storm None"),
+        ("#/challenges/retry/storm?run=2.x&lang=zh", "storm Some(\"2.x\")"),
+        ("#/challenges/retry/stor", "unknown retry/stor"),
+        ("#/challenges/retry", "unknown retry"),
+    ] {
+        assert_eq!(asked(hash), expected, "{hash}");
+    }
+}
+
+#[test]
+fn progress_keeps_the_fewest_moves_and_what_it_does_not_know() {
+    let progress = Progress("later/one=3 a/b=4 damaged".to_owned());
+    assert_eq!(progress.with("a/b", 5).0, "later/one=3 damaged a/b=4");
+    assert_eq!(progress.with("a/b", 2).moves("a/b"), Some(2));
+    assert_eq!((progress.moves("c/d"), Progress::default().is_begun()), (None, false));
+}

@@ -1,0 +1,51 @@
+//! Searches for a solution with fewer moves than the best known.
+
+use super::{begin, list};
+use crate::i18n::Lang;
+use crate::ui::model::challenge::System;
+use crate::ui::model::challenge::attempt::Attempt;
+use std::collections::BTreeSet;
+
+/// How many events may pass before a move, and after the last one.
+const EVENTS_BEFORE_MOVE: usize = 12;
+const EVENTS_AT_END: usize = 24;
+
+/// The presses that solve it with at most `moves` more. `seen` has the moments that were searched already.
+fn solution(mut attempt: Attempt, moves: usize, seen: &mut BTreeSet<(u64, u64)>) -> Option<String> {
+    for events in 0..=EVENTS_AT_END {
+        if attempt.is_solved() {
+            return Some(format!("next {events}"));
+        }
+        if moves > 0
+            && events <= EVENTS_BEFORE_MOVE
+            && seen.insert((attempt.run().digest(), attempt.run().status().now.0))
+        {
+            for offer in attempt.buttons(Lang::En).into_iter().flat_map(|button| button.offers) {
+                let mut next = attempt.clone();
+                next.make(&offer);
+                if let Some(rest) = solution(next, moves - 1, seen) {
+                    return Some(format!("next {events}, {}, {rest}", offer.act));
+                }
+            }
+        }
+        if attempt.forward().is_none() {
+            break;
+        }
+    }
+    attempt.wait(attempt.challenge.pace.long_wait?);
+    attempt.is_solved().then(|| "on, wait".to_owned())
+}
+
+#[test]
+fn no_challenge_is_solved_in_fewer_moves_than_its_best_known() {
+    for challenge in list::all() {
+        let shorter = solution(begin(challenge, System::Flawed), challenge.best_moves - 1, &mut BTreeSet::new());
+        assert_eq!(shorter, None, "{}", challenge.id());
+    }
+}
+
+#[test]
+fn the_search_finds_a_solution_that_needs_the_right_moment() {
+    let challenge = list::all().find(|it| it.task == "break-vote").unwrap();
+    assert!(solution(begin(challenge, System::Flawed), challenge.best_moves, &mut BTreeSet::new()).is_some());
+}

@@ -1,0 +1,310 @@
+//! The page of one challenge: its state, and what each press does.
+
+use crate::i18n::Lang;
+use crate::lessons::Opening;
+use crate::session::Session;
+use crate::sim::{Micros, NodeId};
+use crate::ui::browser::animation::{FRAME_MS_MAX, Frames, reduced_motion};
+use crate::ui::browser::focus::{bring, come_to, find};
+use crate::ui::browser::settings::Prefs;
+use crate::ui::browser::site_url;
+use crate::ui::model::challenge::attempt::{Attempt, Refusal};
+use crate::ui::model::challenge::fix::Replay;
+use crate::ui::model::challenge::picture::on_stage;
+use crate::ui::model::challenge::playback::Playback;
+use crate::ui::model::challenge::tools::Offer;
+use crate::ui::model::challenge::{Challenge, System};
+use crate::ui::model::route::challenge_hash;
+use crate::ui::site::challenge_progress::{progress, record};
+use crate::ui::stage::{Painter, Pick};
+use kit::board::Staging;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// For how long a lost message stays on the stage.
+const LINGER: Micros = Micros::from_ms(15);
+
+const FORWARD: &str = "[data-role=forward]";
+const FIRST_TARGET: &str = "[data-role=target]";
+const HEADING: &str = ".challenge h1";
+
+#[derive(Properties)]
+pub struct Props {
+    pub challenge: &'static Challenge,
+    pub opening: &'static Opening,
+    /// The run to begin with.
+    pub link: Option<String>,
+    pub prefs: Prefs,
+}
+
+/// Only the settings change while the page is open.
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        self.prefs == other.prefs
+    }
+}
+
+pub enum Msg {
+    /// A frame, at this time in milliseconds.
+    Frame(f64),
+    /// The button of the tool with this index.
+    Tool(usize),
+    Pick(Pick),
+    Make(Offer),
+    Cancel,
+    Forward,
+    Wait(Micros),
+    Undo,
+    Hint,
+    Begin(System),
+    ReplayOnFix,
+    /// From the replay on the fix back to the ending.
+    LeaveReplay,
+}
+
+#[derive(Copy, Clone, PartialEq)]
+pub enum Warning {
+    Link(Refusal),
+    NotStored,
+    /// The forward button has found no event.
+    NothingHappens,
+}
+
+pub struct Controller {
+    pub attempt: Attempt,
+    pub replay: Option<Replay>,
+    /// While it plays, the stage shows its run, and the text waits for its end.
+    pub playback: Option<Playback>,
+    /// The targets that are listed in the place of the tools.
+    pub choices: Vec<Offer>,
+    /// The name of their tool. It is empty after a press on the stage.
+    pub chosen_tool: String,
+    pub hint_count: usize,
+    pub warning: Option<Warning>,
+    /// False for a solution that came with a link, unless this reader has solved the challenge.
+    pub is_own: bool,
+    pub staging: Rc<Staging>,
+    /// The run's id of each node on the stage.
+    pub nodes: Vec<NodeId>,
+    pub painter: Painter,
+    frames: Frames,
+    last_frame_ms: Option<f64>,
+    /// The selector of what gets the focus after the next render.
+    focus: Option<&'static str>,
+}
+
+impl Component for Controller {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let (&Props { challenge, opening, .. }, scope) = (ctx.props(), ctx.link().clone());
+        let shared = ctx.props().link.as_ref().map(|link| Attempt::of_link(challenge, link, opening));
+        let warning = shared.as_ref().and_then(|it| it.as_ref().err()).map(|refusal| Warning::Link(*refusal));
+        let attempt = shared.and_then(Result::ok).unwrap_or_else(|| Attempt::new(challenge, System::Flawed, opening));
+        let mut page = Self {
+            is_own: !attempt.is_solved() || progress().moves(&challenge.id()).is_some(),
+            attempt,
+            replay: None,
+            playback: None,
+            choices: Vec::new(),
+            chosen_tool: String::new(),
+            hint_count: 0,
+            warning,
+            staging: Rc::default(),
+            nodes: Vec::new(),
+            painter: Painter::default(),
+            frames: Frames::new(move |frame_ms| scope.send_message(Msg::Frame(frame_ms))),
+            last_frame_ms: None,
+            focus: None,
+        };
+        page.draw(ctx.props().prefs.lang());
+        if warning.is_none() {
+            page.keep_address();
+        }
+        page
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        self.choices.clear();
+        self.draw(ctx.props().prefs.lang());
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        let lang = ctx.props().prefs.lang();
+        match msg {
+            Msg::Frame(frame_ms) => return self.frame(frame_ms, lang),
+            // A press during the last playback only ends it, since the ending has not been seen yet.
+            _ if self.playback.is_some() && self.attempt.is_solved() => self.stop(),
+            msg => {
+                self.stop();
+                self.press(msg, ctx.props().opening, lang);
+            }
+        }
+        self.draw(lang);
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        self.page(ctx)
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if let Some(selector) = self.focus.take() {
+            come_to(selector);
+        }
+        // A remark that has just appeared may lie below the column's edge.
+        if let Some(remark) = find(".challenge__remarks > :last-child").filter(|_| self.playback.is_none()) {
+            bring(&remark);
+        }
+    }
+}
+
+impl Controller {
+    fn press(&mut self, msg: Msg, opening: &Opening, lang: Lang) {
+        let was_choosing = !core::mem::take(&mut self.choices).is_empty();
+        self.warning = None;
+        let turns_page = matches!(msg, Msg::Begin(_) | Msg::ReplayOnFix | Msg::LeaveReplay);
+        self.focus = turns_page.then_some(HEADING).or(was_choosing.then_some(FORWARD));
+        match msg {
+            Msg::Frame(_) | Msg::Cancel => {}
+            Msg::Tool(index) => match self.attempt.buttons(lang).swap_remove(index) {
+                button if button.asks_target => self.choose(button.label, button.offers),
+                button => button.offers.first().into_iter().for_each(|offer| self.make(offer)),
+            },
+            Msg::Pick(_) if self.attempt.is_solved() => {}
+            Msg::Pick(pick) => self.choose(String::new(), self.offers_on(pick, lang)),
+            Msg::Make(offer) => self.make(&offer),
+            Msg::Forward => {
+                let playback = self.attempt.forward();
+                self.play_on(playback);
+            }
+            Msg::Wait(span) => {
+                let playback = self.attempt.wait(span);
+                self.play_on(playback);
+            }
+            Msg::Undo => {
+                self.attempt.undo();
+                self.after_jump();
+            }
+            Msg::Hint => {
+                self.hint_count += 1;
+                self.focus = Some(".challenge__hint:last-of-type");
+            }
+            Msg::Begin(system) => {
+                (self.attempt, self.is_own) = (Attempt::new(self.attempt.challenge, system, opening), true);
+                self.after_jump();
+            }
+            Msg::ReplayOnFix => {
+                if let Some((replay, playback)) = Replay::of(&self.attempt, opening) {
+                    self.after_jump();
+                    self.replay = Some(replay);
+                    self.start(playback);
+                }
+            }
+            Msg::LeaveReplay => self.after_jump(),
+        }
+    }
+
+    /// The message for a press on the stage: the listed offer that has this target, if there is one.
+    pub fn on_pick(&self, ctx: &Context<Self>) -> Callback<Pick> {
+        let targets =
+            Vec::from_iter(self.choices.iter().filter_map(|it| Some((on_stage(&self.nodes, it.thing?)?, it.clone()))));
+        ctx.link().callback(move |pick| match &Vec::from_iter(targets.iter().filter(|(thing, _)| *thing == pick))[..] {
+            [(_, offer)] => Msg::Make(offer.clone()),
+            _ => Msg::Pick(pick),
+        })
+    }
+
+    /// What all tools offer for one thing on the stage, each under its tool's name.
+    fn offers_on(&self, pick: Pick, lang: Lang) -> Vec<Offer> {
+        let mut offers = Vec::new();
+        for button in self.attempt.buttons(lang) {
+            let fitting =
+                button.offers.iter().filter(|it| it.thing.and_then(|it| on_stage(&self.nodes, it)) == Some(pick));
+            offers.extend(fitting.map(|offer| Offer { label: button.title_of(offer, lang), ..offer.clone() }));
+        }
+        offers
+    }
+
+    fn choose(&mut self, tool: String, offers: Vec<Offer>) {
+        if !offers.is_empty() {
+            self.focus = Some(FIRST_TARGET);
+        }
+        (self.chosen_tool, self.choices) = (tool, offers);
+    }
+
+    fn make(&mut self, offer: &Offer) {
+        let playback = self.attempt.make(offer);
+        self.play_on(Some(playback));
+    }
+
+    fn play_on(&mut self, playback: Option<Playback>) {
+        let Some(playback) = playback else { return self.warning = Some(Warning::NothingHappens) };
+        if self.attempt.is_solved() && self.attempt.system == System::Flawed {
+            let is_stored = record(&self.attempt.challenge.id(), self.attempt.move_count());
+            self.warning = (!is_stored).then_some(Warning::NotStored);
+        }
+        self.keep_address();
+        self.start(playback);
+    }
+
+    fn start(&mut self, playback: Playback) {
+        let is_seen = !playback.legs.is_empty() && !reduced_motion();
+        (self.playback, self.last_frame_ms) = (Some(playback), None);
+        if is_seen { self.frames.start() } else { self.stop() }
+    }
+
+    fn stop(&mut self) {
+        self.frames.stop();
+        if self.playback.take().is_some() && self.attempt.is_solved() {
+            self.focus = Some(HEADING);
+        }
+    }
+
+    /// After the stage has gone to another moment or run, whose messages may have the ids of the old ones.
+    fn after_jump(&mut self) {
+        (self.replay, self.painter, self.staging) = (None, Painter::default(), Rc::default());
+        self.keep_address();
+    }
+
+    /// Returns whether to render again, which is not needed if messages have only moved.
+    fn frame(&mut self, frame_ms: f64, lang: Lang) -> bool {
+        let Some(playback) = &mut self.playback else { return false };
+        let elapsed_ms = self.last_frame_ms.replace(frame_ms).map_or(0.0, |last| (frame_ms - last).min(FRAME_MS_MAX));
+        let step = playback.run.status().step;
+        if !playback.frame(elapsed_ms) {
+            self.stop();
+        } else if playback.run.status().step == step {
+            self.painter.paint(playback.run.status().now);
+            return false;
+        }
+        self.draw(lang);
+        true
+    }
+
+    /// The run that the stage shows.
+    pub fn shown(&self) -> &dyn Session {
+        let playing = self.playback.as_ref().map(|playback| &*playback.run);
+        playing.or(self.replay.as_ref().map(|replay| &*replay.run)).unwrap_or(self.attempt.run())
+    }
+
+    fn draw(&mut self, lang: Lang) {
+        let system = if self.replay.is_some() { System::Repaired } else { self.attempt.system };
+        let drawing = self.attempt.challenge.picture.draw(self.shown(), system, LINGER, lang);
+        self.painter.set_now(self.shown().status().now);
+        (self.staging, self.nodes) = (Rc::new(drawing.staging), drawing.nodes);
+    }
+
+    /// The attempt's link. `None` if it is too long, or nothing has been done.
+    pub fn link(&self) -> Option<String> {
+        let is_begun = self.attempt.can_undo() || self.attempt.system == System::Repaired;
+        self.attempt.run().link().ok().filter(|_| is_begun)
+    }
+
+    /// A reload goes on with the same run.
+    fn keep_address(&self) {
+        site_url::replace(&challenge_hash(&self.attempt.challenge.id(), self.link().as_deref()));
+    }
+}

@@ -1,0 +1,57 @@
+//! The pages of the challenges, `#/challenges`. They are a chunk of their own, and their logic is in `model::challenge`.
+
+mod controller;
+mod ending;
+mod overview;
+mod view;
+
+use crate::i18n::say;
+use crate::ui::browser::chunks::{self, Chunk, Slot, use_chunks};
+use crate::ui::browser::settings::use_prefs;
+use crate::ui::browser::sheet::Sheet;
+use crate::ui::browser::site_url;
+use crate::ui::browser::storage::use_other_tabs;
+use crate::ui::model::challenge::address::{self, Asked};
+use crate::ui::site::challenge_progress::progress;
+use crate::ui::site::shell::Shell;
+use controller::Controller;
+use yew::prelude::*;
+
+const STYLE: &str = include_str!("../../../../static/challenges.css");
+
+/// Draws the page, which reads its address itself.
+pub(in crate::ui) type DrawChallenges = fn() -> Html;
+
+/// Filled by the chunk `challenges`.
+pub(in crate::ui) static CHALLENGES_SLOT: Slot<DrawChallenges> = Slot::new();
+
+/// The chunk.
+pub(in crate::ui) static CHALLENGES: DrawChallenges = || html! { <><Sheet css={STYLE} /><Page /></> };
+
+#[component]
+fn Page() -> Html {
+    use_other_tabs();
+    let prefs = use_prefs();
+    // A challenge rewrites its address as it is played, and solving it changes which one is next.
+    let first = use_state(|| (site_url::asked(), progress()));
+    let asked = address::parse(&first.0, &first.1);
+    let lesson = if let Asked::Challenge(challenge, _) = asked { Some(challenge.lesson) } else { None };
+    if let Some(placeholder) = use_chunks(lesson.map(Chunk::Lesson).as_slice()) {
+        return html! { <Shell class="page">{ placeholder }</Shell> };
+    }
+    let lang = prefs.lang();
+    match (asked, lesson.and_then(chunks::opening)) {
+        (Asked::Challenge(challenge, link), Some(opening)) => {
+            html! { <Controller {challenge} {opening} link={link.map(str::to_owned)} {prefs} /> }
+        }
+        (Asked::Unknown(id), _) => {
+            let warning = say!(
+                lang,
+                "There is no challenge “{id}”. The address may have been cut off. Choose one from the list.",
+                "没有“{id}”这个挑战。地址可能被截断了。请从列表中选择。"
+            );
+            overview::page(Some(warning), lang)
+        }
+        _ => overview::page(None, lang),
+    }
+}

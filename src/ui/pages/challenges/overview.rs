@@ -1,0 +1,84 @@
+//! The list of the challenges.
+
+use crate::i18n::{Lang, say};
+use crate::ui::model::challenge::progress::Progress;
+use crate::ui::model::challenge::{Challenge, in_lang, list};
+use crate::ui::model::route::{DESIGN, LessonRoute, challenge_hash};
+use crate::ui::site::challenge_progress::progress;
+use crate::ui::site::shell::Shell;
+use crate::ui::widgets::icons::{Sign, icon};
+use yew::prelude::*;
+
+pub fn page(warning: Option<String>, lang: Lang) -> Html {
+    let progress = progress();
+    let (count, next) = (list::all().count(), list::unsolved(&progress));
+    let solved = list::all().filter(|it| progress.moves(&it.id()).is_some()).count();
+    let group = |(title, challenges): &(_, &'static [Challenge])| {
+        html! {
+            <section>
+                <h2>{ in_lang(*title, lang) }</h2>
+                <ol>{ for challenges.iter().map(|it| row(it, &progress, next.is_some_and(|next| next == it), lang)) }</ol>
+            </section>
+        }
+    };
+    html! {
+        <Shell class="challenges">
+            if let Some(warning) = warning { <p class="notice notice--bad" role="alert">{ warning }</p> }
+            <header>
+                <h1>{ lang.pick("Twenty ways to break it", "弄坏它的二十种方法") }</h1>
+                <p>{ say!(lang, "{solved} of {count} solved. Each takes a few minutes, and needs no course.",
+                    "已完成 {solved}/{count}。每个只要几分钟，不需要先上课。") }</p>
+            </header>
+            <div class="challenges__groups">{ for list::GROUPS.iter().map(group) }</div>
+            <div class="challenges__onward">
+                if let Some(next) = next {
+                    <a class="btn btn--primary btn--large" href={challenge_hash(&next.id(), None)} data-role="continue">
+                        if solved == 0 {
+                            { lang.pick("Start with 1", "从第 1 个开始") }
+                        } else {
+                            { say!(lang, "Continue with {}", "继续第 {} 个", list::number(next)) }
+                        }
+                        { icon(Sign::Onward) }
+                    </a>
+                } else {
+                    { afterwards(lang) }
+                }
+            </div>
+        </Shell>
+    }
+}
+
+fn row(challenge: &'static Challenge, progress: &Progress, is_next: bool, lang: Lang) -> Html {
+    let moves = progress.moves(&challenge.id());
+    html! {
+        <li data-solved={moves.map(|_| "")}>
+            <a href={challenge_hash(&challenge.id(), None)} aria-current={is_next.then_some("step")}>
+                <b>{ list::number(challenge) }</b>
+                <span>{ in_lang(challenge.title, lang) }</span>
+                if let Some(moves) = moves {
+                    <small>
+                        <span class="unseen">{ lang.pick("solved in ", "已完成：") }</span>{ move_count(moves, lang) }
+                        if moves <= challenge.best_moves {
+                            <span role="img" aria-label={lang.pick(", the best known", "，已知最少")}>{ " ★" }</span>
+                        }
+                    </small>
+                }
+            </a>
+        </li>
+    }
+}
+
+pub fn move_count(moves: usize, lang: Lang) -> String {
+    if moves == 1 { say!(lang, "1 move", "1 次操作") } else { say!(lang, "{moves} moves", "{moves} 次操作") }
+}
+
+/// Where to go after the last challenge.
+pub fn afterwards(lang: Lang) -> Html {
+    html! {
+        <p class="challenge__afterwards">
+            <strong>{ lang.pick("Now build one that holds.", "现在来造一个不会坏的。") }</strong>
+            <a class="btn btn--primary" href={format!("#/{DESIGN}")}>{ lang.pick("Design a system", "设计一个系统") }</a>
+            <a class="btn" href={LessonRoute::start(workshop::ID).hash()}>{ lang.pick("Write one in Python", "用 Python 写一个") }</a>
+        </p>
+    }
+}

@@ -1,0 +1,219 @@
+//! A challenge while it is played: the bar, the stage, the goal and the tools.
+
+use super::controller::{Controller, Msg, Warning};
+use crate::i18n::{Lang, say};
+use crate::scene::{Point, decimal};
+use crate::session::short;
+use crate::ui::browser::settings::Prefs;
+use crate::ui::model::challenge::attempt::{HORIZON, Refusal};
+use crate::ui::model::challenge::picture::on_stage;
+use crate::ui::model::challenge::{System, in_lang, list};
+use crate::ui::model::route::{CHALLENGES, LessonRoute};
+use crate::ui::site::bar::{language_button, theme_button};
+use crate::ui::stage::terms::Named;
+use crate::ui::stage::{Pick, Stage};
+use crate::ui::widgets::dropdown::Dropdown;
+use crate::ui::widgets::icons::{Sign, icon};
+use kit::session::Playable;
+use yew::prelude::*;
+
+/// A larger stage magnifies the drawing, so that a laptop and a projector show what a phone shows.
+const REFERENCE_SIZE: Point = Point { x: 520.0, y: 400.0 };
+/// The most sentences below the stage.
+const NEWS_MAX: usize = 2;
+
+/// A button that keeps the focus when it cannot be used.
+pub fn button(role: &'static str, class: &'static str, face: Html, on: Option<Callback<MouseEvent>>) -> Html {
+    html! {
+        <button type="button" {class} data-role={role} aria-disabled={on.is_none().then_some("true")} onclick={on}>{ face }</button>
+    }
+}
+
+impl Controller {
+    pub fn page(&self, ctx: &Context<Self>) -> Html {
+        let (prefs, status) = (&ctx.props().prefs, self.shown().status());
+        let is_over = self.replay.is_some() || self.attempt.is_solved() && self.playback.is_none();
+        let (text, buttons) = if is_over { self.ending(ctx) } else { (self.text(ctx), self.buttons(ctx)) };
+        let has_choices = !self.choices.is_empty();
+        let onkeydown = ctx
+            .link()
+            .batch_callback(move |it: KeyboardEvent| (has_choices && it.key() == "Escape").then_some(Msg::Cancel));
+        let style = format!("--stage:{}px", self.attempt.challenge.picture.height_px());
+        html! {
+            <>
+                { self.bar(ctx, prefs) }
+                <main class={classes!("challenge", is_over.then_some("challenge--over"))} ~style={style} {onkeydown}
+                    data-role="run" data-step={status.step.to_string()} data-now-us={status.now.0.to_string()}
+                    data-playing={self.playback.is_some().to_string()}>
+                    <div class="challenge__text" tabindex="-1">{ text }</div>
+                    <div class="challenge__buttons" key={is_over.to_string()}>{ buttons }</div>
+                    { self.stage(ctx) }
+                    <p class="challenge__news" role="status">{ self.news(prefs.lang()) }</p>
+                </main>
+            </>
+        }
+    }
+
+    fn bar(&self, ctx: &Context<Self>, prefs: &Prefs) -> Html {
+        let (lang, challenge, system) = (prefs.lang(), self.attempt.challenge, self.attempt.system);
+        html! {
+            <header class="bar challenge__bar">
+                <nav class="bar__nav" aria-label={prefs.strings().bar}>
+                    <a class="btn btn--quiet" href={CHALLENGES}>{ icon(Sign::Backward) }<b>{ prefs.strings().bar_challenges }</b></a>
+                    <span>{ say!(lang, "{} of {}", "{}/{}", list::number(challenge), list::all().count()) }</span>
+                </nav>
+                <Dropdown role="menu" class="btn btn--quiet btn--icon" face={icon(Sign::Pending)} label={lang.pick("Menu", "菜单")}>
+                    <button type="button" class="btn btn--quiet" data-role="start-again" onclick={ctx.link().callback(move |_| Msg::Begin(system))}>
+                        { icon(Sign::Restart) }<span>{ lang.pick("Start again", "重新开始") }</span>
+                    </button>
+                    if system == System::Repaired {
+                        <button type="button" class="btn btn--quiet" onclick={ctx.link().callback(|_| Msg::Begin(System::Flawed))}>
+                            { icon(Sign::Fault) }<span>{ lang.pick("Play without the fix", "回到修复前的系统") }</span>
+                        </button>
+                    }
+                    { language_button(prefs, "language") }
+                    <span data-stays="">{ theme_button(prefs) }</span>
+                </Dropdown>
+            </header>
+        }
+    }
+
+    fn stage(&self, ctx: &Context<Self>) -> Html {
+        let mut named = Named::default();
+        for thing in self.choices.iter().filter_map(|offer| on_stage(&self.nodes, offer.thing?)) {
+            match thing {
+                Pick::Node(id) => named.nodes.push(id),
+                Pick::Link(a, b) => named.nodes.extend([a, b]),
+                Pick::Message(id) => named.messages.push(id),
+            }
+        }
+        let resting = self.playback.is_none().then(|| self.shown().status().now);
+        html! {
+            <div class="stage" translate="no">
+                <Stage staging={self.staging.clone()} {resting} lang={ctx.props().prefs.lang()} painter={self.painter.clone()}
+                    {named} reference_size={REFERENCE_SIZE} on_pick={self.on_pick(ctx)} />
+            </div>
+        }
+    }
+
+    /// What the last press has brought. Where a press is a span of time, it begins with the clock.
+    fn news(&self, lang: Lang) -> Html {
+        if let Some(replay) = &self.replay {
+            return html! { { say!(lang, "The repaired system: {}", "修复后的系统：{}", in_lang(replay.fix.names[1], lang)) } };
+        }
+        if self.playback.is_some() {
+            return Html::default();
+        }
+        if self.warning == Some(Warning::NothingHappens) {
+            let span = short(HORIZON);
+            return html! { <b>{ say!(lang, "Nothing would happen in the next {span}. It is your move.", "接下来的 {span} 内不会有事发生。该你出手了。") }</b> };
+        }
+        if !self.attempt.can_undo() {
+            return html! { { lang.pick("Time stands still until you press a button.", "在你按下按钮之前，时间是静止的。") } };
+        }
+        let elapsed_s = decimal(self.attempt.elapsed().0 as f64 / 1e6, 1);
+        let clock = self
+            .attempt
+            .challenge
+            .pace
+            .step
+            .map(|_| say!(lang, "{elapsed_s} s have passed.", "已过去 {elapsed_s} s。"));
+        html! { { Vec::from_iter(clock.into_iter().chain(self.attempt.news(NEWS_MAX, lang))).join(lang.pick(" ", "")) } }
+    }
+
+    fn text(&self, ctx: &Context<Self>) -> Html {
+        let (lang, challenge) = (ctx.props().prefs.lang(), self.attempt.challenge);
+        let fix = challenge.fix.as_ref().filter(|_| self.attempt.system == System::Repaired);
+        let hints = challenge.hints.iter().take(self.hint_count).filter(|_| fix.is_none());
+        let near_miss = self.attempt.near_miss().filter(|_| self.playback.is_none());
+        let conditions = self.shown().conditions(challenge.task, lang);
+        let conditions = challenge.conditions.iter().filter_map(|index| conditions.get(*index));
+        let hint_label = [lang.pick("Hint", "提示"), lang.pick("What to do", "怎么做")].get(self.hint_count).copied();
+        html! {
+            <>
+                <h1 tabindex="-1">
+                    if let Some(fix) = fix { { say!(lang, "{}: try to break it", "{}：试着弄坏它", in_lang(fix.names[1], lang)) } }
+                    else { { in_lang(challenge.title, lang) } }
+                </h1>
+                <p>{ in_lang(fix.map_or(challenge.system, |fix| fix.system), lang) }</p>
+                <div class="challenge__remarks">
+                    { self.warning(ctx) }
+                    <>{ for hints.map(|hint| html! { <p class="challenge__hint" tabindex="-1">{ in_lang(*hint, lang) }</p> }) }</>
+                    if let Some(why) = near_miss { <div class="challenge__miss" role="alert">{ in_lang(why, lang) }</div> }
+                </div>
+                <div class="challenge__goal" data-role="goal">
+                    <p><b>{ lang.pick("Goal: ", "目标：") }</b>{ in_lang(challenge.goal, lang) }</p>
+                    if let Some(label) = hint_label.filter(|_| fix.is_none()) {
+                        { button("hint", "btn btn--link", label.into(), Some(ctx.link().callback(|_| Msg::Hint))) }
+                    }
+                    if !challenge.conditions.is_empty() {
+                        <ul>{ for conditions.map(|it| html! {
+                            <li data-met={it.is_met.to_string()}>
+                                <span class="unseen">{ if it.is_met { lang.pick("done: ", "已达成：") } else { lang.pick("not yet: ", "未达成：") } }</span>
+                                { &it.words }
+                            </li>
+                        }) }</ul>
+                    }
+                </div>
+            </>
+        }
+    }
+
+    pub fn warning(&self, ctx: &Context<Self>) -> Option<Html> {
+        let (lang, props) = (ctx.props().prefs.lang(), ctx.props());
+        let in_lesson = LessonRoute { run: props.link.clone(), ..LessonRoute::start(props.challenge.lesson) };
+        let content = match self.warning? {
+            Warning::NothingHappens => return None,
+            Warning::NotStored => html! { { lang.pick(
+            "This browser refuses to store your progress, so it lasts only until you close or reload the page.",
+            "这个浏览器拒绝保存你的进度，所以关闭或刷新页面后进度就会丢失。") } },
+            Warning::Link(Refusal::Damaged) => html! { { lang.pick(
+            "The run in this address is damaged or cut off, so the challenge begins at its start.",
+            "地址里的运行已损坏或被截断，所以挑战从头开始。") } },
+            Warning::Link(Refusal::OtherRun) => html! {
+                <>
+                    { lang.pick("The run in this address was not played in this challenge. ", "地址里的运行不是在这个挑战中进行的。") }
+                    <a href={in_lesson.hash()}>{ lang.pick("Open it in the lesson", "在这一课中打开") }</a>
+                </>
+            },
+        };
+        Some(html! { <div class="notice notice--bad" role="alert"><p>{ content }</p></div> })
+    }
+
+    fn buttons(&self, ctx: &Context<Self>) -> Html {
+        let (lang, scope, pace) = (ctx.props().prefs.lang(), ctx.link(), self.attempt.challenge.pace);
+        if !self.choices.is_empty() {
+            let targets = self.choices.iter().cloned().map(|offer| {
+                button(
+                    "target",
+                    "btn",
+                    offer.label.clone().into(),
+                    Some(scope.callback(move |_| Msg::Make(offer.clone()))),
+                )
+            });
+            return html! {
+                <div class="challenge__targets" key="targets" role="group" aria-labelledby="targets-title">
+                    <p id="targets-title">{ &self.chosen_tool }{ " " }{ lang.pick("Which one?", "选哪一个？") }</p>
+                    <>{ for targets }</>
+                    { button("cancel", "btn btn--quiet", lang.pick("Cancel", "取消").into(), Some(scope.callback(|_| Msg::Cancel))) }
+                </div>
+            };
+        }
+        let tools = self.attempt.buttons(lang).into_iter().enumerate().map(|(index, tool)| {
+            let on = (!tool.offers.is_empty()).then(|| scope.callback(move |_| Msg::Tool(index)));
+            button("tool", "btn", tool.label.into(), on)
+        });
+        let wait = |span| say!(lang, "Wait {}", "等 {}", short(span));
+        let forward = pace.step.map_or_else(|| say!(lang, "Next event", "下一个事件"), wait);
+        html! {
+            <>
+                <div class="challenge__tools" role="group" aria-label={lang.pick("Your moves", "你的操作")}>{ for tools }</div>
+                <div class="challenge__clock">
+                    { button("undo", "btn", lang.pick("Undo", "撤销").into(), self.attempt.can_undo().then(|| scope.callback(|_| Msg::Undo))) }
+                    { pace.long_wait.map(|span| button("wait", "btn", wait(span).into(), Some(scope.callback(move |_| Msg::Wait(span))))) }
+                    { button("forward", "btn btn--primary", html! { <>{ forward }{ icon(Sign::Play) }</> }, Some(scope.callback(|_| Msg::Forward))) }
+                </div>
+            </>
+        }
+    }
+}

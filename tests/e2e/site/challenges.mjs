@@ -1,0 +1,108 @@
+// The challenges. Native tests play all twenty; these cover what only the page does.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { findings } from './access.mjs';
+import { LAPTOP, PHONE } from '../support/browser.mjs';
+
+const SOLVED = readFileSync(new URL('../../../src/ui/model/challenge/tests/links.txt', import.meta.url), 'utf8').trim().split('\n');
+const FIRST = '#/challenges/retry/charged-twice';
+const FORWARD = '[data-role=forward]';
+const RESTS = '.challenge[data-playing=false]';
+const CONTROLS_MAX = 11;
+
+const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
+
+/** The controls on the screen, apart from nodes, links and messages. */
+const controlCount = (page) => page.locator('a:visible, button:visible').count();
+
+export default {
+  async 'a finger solves the first challenge while the stage moves, and sees its moves fail on the fix'(visits) {
+    const visit = await visits.visit({ ...PHONE, path: '#/challenges' });
+    const { page } = visit;
+    const tap = async (control) => {
+      await control.tap();
+      await visit.rendered();
+      await visit.skipTo(RESTS);
+    };
+    await page.getByRole('link', { name: 'Start with 1' }).tap();
+    await visit.button('Pay 5').tap();
+    await page.locator('.challenge[data-playing=true]').waitFor();
+    await visit.skipTo(RESTS);
+    await tap(page.locator(FORWARD));
+    await tap(page.locator(FORWARD));
+    await page.reload();
+    await tap(visit.button('Drop a message…'));
+    await tap(page.locator('.message.named [data-pick]'));
+    for (let press = 0; press < 4; press++) await tap(page.locator(FORWARD));
+    await heading(page, 'You broke it');
+    assert.match(await page.innerText('.challenge__score'), /in 2 moves\. The best known is 2\./);
+    assert.deepEqual(await findings(page), []);
+
+    await tap(visit.button('Try my moves on the fix'));
+    await heading(page, 'The fix held');
+    assert.match(await page.innerText('.challenge__text'), /recognises request 1 of C1 by its key/);
+    await tap(visit.button('Try to break it'));
+    await heading(page, 'With a key: try to break it');
+    await page.getByRole('link', { name: 'Challenges' }).tap();
+    await page.getByRole('link', { name: 'Continue with 2' }).waitFor();
+    assert.match(await page.innerText('[data-solved]'), /Charge a customer twice.*2 moves ★/s);
+    assert.deepEqual(await findings(page), []);
+  },
+
+  async 'the keyboard solves one in Chinese and never loses the focus, and refused storage gets a warning'(visits) {
+    const before = () => {
+      Storage.prototype.setItem = () => { throw new DOMException('full', 'QuotaExceededError'); };
+    };
+    const visit = await visits.visit({ ...LAPTOP, lang: 'zh', theme: 'dark', calm: true, before, path: '#/challenges/raft/break-vote' });
+    const { page } = visit;
+    const press = async (...keys) => {
+      for (const key of keys) {
+        await page.keyboard.press(key);
+        await visit.rendered();
+        assert.equal(await page.locator('.challenge :focus').count(), 1, `after ${key}`);
+      }
+    };
+    await page.locator('[data-role=hint]').focus();
+    await press('Enter');
+    assert.match(await page.innerText(':focus'), /两次票/);
+    await page.locator(FORWARD).focus();
+    await press('Enter', 'Shift+Tab', 'Shift+Tab', 'Enter');
+    assert.deepEqual(await findings(page), []);
+    await press('Escape', 'Shift+Tab', 'Shift+Tab', 'Enter', 'Tab', 'Enter', 'Shift+Tab', 'Shift+Tab');
+    assert.equal(await page.innerText(':focus'), '重启 S2');
+    await press('Enter', 'Tab', 'Tab', 'Enter', 'Enter', 'Enter', 'Enter');
+    assert.equal(await page.innerText('h1:focus'), '你把它弄坏了');
+    await page.getByRole('alert').filter({ hasText: '拒绝保存' }).waitFor();
+  },
+
+  async 'a small phone shows the stage, the goal and at most 11 controls of each, and a shared solution solves nothing'(visits) {
+    const visit = await visits.visit({ ...PHONE, height: 664, calm: true, path: '#/challenges' });
+    const { page } = visit;
+    for (const hash of SOLVED) {
+      await visit.follow(hash);
+      await heading(page, 'Solved');
+      await visit.button('Try it yourself').press('Enter');
+      await page.locator('[data-role=goal]').waitFor();
+      for (const part of ['.challenge > .stage', '[data-role=goal]', '.challenge__tools .btn', FORWARD]) {
+        assert.ok(await visit.inView(part), `${hash}: ${part}`);
+      }
+      assert.ok((await controlCount(page)) <= CONTROLS_MAX, hash);
+    }
+    await visit.follow(SOLVED.at(-1));
+    await page.getByRole('link', { name: 'Write one in Python' }).waitFor();
+    await visit.follow('#/challenges');
+    await page.getByText('0 of 20 solved').waitFor();
+  },
+
+  async 'a damaged address gets a message'(visits) {
+    const visit = await visits.visit({ ...LAPTOP, calm: true, path: '#/challenges/retry/charged-tw' });
+    const alert = (hasText) => visit.page.getByRole('alert').filter({ hasText }).waitFor();
+    await alert('There is no challenge “retry/charged-tw”');
+    await visit.follow(SOLVED[0].slice(0, -9));
+    await alert('damaged or cut off');
+    await visit.follow(`${FIRST}?${SOLVED[1].split('?')[1]}`);
+    await alert('was not played in this challenge');
+    await heading(visit.page, 'Charge a customer twice');
+  },
+};
