@@ -10,6 +10,8 @@ tables! {
     // The first screen
     promise_more: "Real algorithms run in your browser. Crash a server or lose a message, and see what survives. No account is needed.",
         "真正的算法就在你的浏览器里运行。让服务器崩溃、让消息丢失，看看什么还能保住。无需注册。";
+    start_challenges: "Start the challenges", "开始挑战";
+    continue_challenges: "Continue the challenges", "继续挑战";
     start: "Start lesson 1", "开始第 1 课";
     hero_paying: "A customer pays.", "客户发起一笔付款。";
     hero_click: "Click the reply to drop it.", "点击这条回复，把它丢弃。";
@@ -20,7 +22,7 @@ tables! {
     hero_other: "You broke something else. See what happens.", "你制造了另一种故障，看看会怎样。";
     hero_spared: "No double charge so far. Try dropping the reply.", "目前没有重复扣款。再试一次，把回复丢弃。";
     hero_again: "Again", "再来一次";
-    hero_fix: "Fix it: lesson 1", "解决办法：第 1 课";
+    hero_fix: "See the fix", "看看怎么修复";
     featured: "Five algorithms to know", "值得掌握的五个算法";
     featured_note: "Each has stories, playgrounds and a lecture plan.", "每个都配有故事、试验场和讲课方案。";
     all_lessons: "All lessons ↓", "各课一览 ↓";

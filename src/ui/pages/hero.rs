@@ -1,5 +1,5 @@
-//! The first screen of the home page: a real run of the retry lesson without an idempotency key. The visitor loses
-//! the reply to a payment, and sees the customer charged twice.
+//! The first screen of the home page: a real run of the first challenge. The visitor loses the reply to a payment, and
+//! sees the customer charged twice.
 //!
 //! The payment plays until its reply is half way back, and waits. Once the reply is dropped, the client times out and
 //! retries. [`Phase`] tracks this. The lesson's usual picture is cut down to the client and the service.
@@ -12,8 +12,12 @@ use crate::session::Session;
 use crate::sim::{Input, Micros};
 use crate::strings::HomeStrings;
 use crate::ui::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
+use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::deferred::{Deferred, is_beginning};
-use crate::ui::model::route::LessonRoute;
+use crate::ui::browser::site_url;
+use crate::ui::model::challenge::setup;
+use crate::ui::model::route::challenge_hash;
+use crate::ui::site::challenge_progress::record;
 use crate::ui::stage::pick::toggled;
 use crate::ui::stage::terms::Named;
 use crate::ui::stage::{Painter, Pick, Stage};
@@ -23,8 +27,6 @@ use std::rc::Rc;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// The variant in which the service cannot tell a retry from a new payment.
-const VARIANT: &str = "no-key";
 /// The property that a second charge breaks.
 const PROPERTY: &str = "charged-once";
 /// The facts that the client and the service show.
@@ -38,7 +40,6 @@ const HALF_WAY: u32 = 500_000;
 /// How long the run goes on after an act: enough for a timeout, the first backoff and a second attempt.
 const AFTERMATH: Micros = Micros::from_ms(400);
 
-const SEED: u64 = 1;
 /// The width of a node's plate in pixels, in the layouts for wide and for tall stages.
 const WIDE_PLATE_PX: f64 = 176.0;
 const TALL_PLATE_PX: f64 = 220.0;
@@ -67,6 +68,10 @@ pub enum Msg {
     Pick(Pick),
     /// The button was pressed: it loses the reply, or begins again.
     Press,
+    /// The link to the challenge was pressed.
+    Leave,
+    /// The code that writes links has been asked for, and has come or failed.
+    OpenChallenge,
 }
 
 /// How far the visitor has come.
@@ -158,8 +163,24 @@ impl Component for Hero {
                 self.start(Phase::Paying, lang);
             }
             Msg::Press => return false,
+            Msg::Leave => ctx.link().send_future(async {
+                // Without that code, the challenge opens at its start.
+                let _ = Chunk::Links.fetch().await;
+                Msg::OpenChallenge
+            }),
+            Msg::OpenChallenge => {
+                let link = self.solution().and_then(|_| self.run.link().ok());
+                site_url::go_to(&challenge_hash(&challenge_id(opening), link.as_deref()));
+            }
         }
         true
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        if let Some(moves) = self.solution() {
+            // The challenge's own page warns of refused storage.
+            record(&challenge_id(ctx.props().opening), moves);
+        }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -241,6 +262,12 @@ impl Hero {
         }
     }
 
+    /// The number of moves, if the run has solved the challenge with its tools: a payment, and dropped messages.
+    fn solution(&self) -> Option<usize> {
+        let script = (self.phase == Phase::ChargedTwice).then(|| self.run.script().0)?;
+        script.iter().all(|it| matches!(it.input, Input::Request(..) | Input::Message(..))).then_some(script.len())
+    }
+
     /// The reply that is on its way to the client.
     fn reply(&self) -> Option<&SceneMessage> {
         let mut messages = self.staging.scene.messages.iter();
@@ -276,7 +303,11 @@ impl Hero {
 
     /// One button loses the reply and later begins again, so that it keeps the focus.
     fn buttons(&self, ctx: &Context<Self>) -> Html {
-        let (id, strings) = (ctx.props().opening.about.id, HomeStrings::of(ctx.props().lang));
+        let (id, strings) = (challenge_id(ctx.props().opening), HomeStrings::of(ctx.props().lang));
+        let leave = ctx.link().callback(|event: MouseEvent| {
+            event.prevent_default();
+            Msg::Leave
+        });
         let is_over = self.phase.is_over();
         let (class, sign, name) = match is_over {
             true => ("btn--quiet", Sign::Restart, strings.hero_again),
@@ -291,23 +322,17 @@ impl Hero {
                     { icon(sign) }<span>{ name }</span>
                 </button>
                 if self.phase == Phase::ChargedTwice {
-                    <a class="btn btn--primary" href={LessonRoute::start(id).hash()}>{ strings.hero_fix }</a>
+                    <a class="btn btn--primary" href={challenge_hash(&id, None)} onclick={leave}>{ strings.hero_fix }</a>
                 }
             </p>
         }
     }
 }
 
-/// A run of the variant in which the client has just sent a payment.
+/// A run of the first challenge in which the client has just sent a payment.
 fn payment(opening: &Opening) -> Box<dyn Session> {
     let open = || {
-        let mut specs = opening.params.iter();
-        let spec = specs.find(|spec| spec.key == "variant")?;
-        let mut choices = spec.kind.choices().iter();
-        let variant = choices.find(|choice| choice.name == VARIANT)?.value;
-        let params = opening.first_params();
-        let params = params.with(opening.params, spec.key, variant).ok()?;
-        let mut run = (opening.open)(params, SEED).ok()?;
+        let mut run = setup::open(opening, setup::FIRST_TASK, &[setup::FIRST_SETTINGS])?;
         run.set_questions(false);
         run.set_violation_stops(true);
         run.advance(opening.snapshot_at.0, STEPS_PER_FRAME);
@@ -315,7 +340,11 @@ fn payment(opening: &Opening) -> Box<dyn Session> {
         run.inject(Input::Request(pay.node, pay.request)).ok()?;
         Some(run)
     };
-    open().expect("the retry lesson has a variant without a key, and a client that pays")
+    open().expect("the retry lesson has the first challenge's task, and a client that pays")
+}
+
+fn challenge_id(opening: &Opening) -> String {
+    format!("{}/{}", opening.about.id, setup::FIRST_TASK)
 }
 
 /// Leaves the client and the service, each with one fact. The other nodes are dots, and are drawn only while a message is on

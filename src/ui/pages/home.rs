@@ -11,8 +11,9 @@ use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::browser::storage::use_other_tabs;
-use crate::ui::model::route::{DESIGN, LessonRoute, PRACTICE};
+use crate::ui::model::route::{DESIGN, LessonRoute, NEXT_CHALLENGE, PRACTICE, challenge_hash};
 use crate::ui::model::story_progress::StoryProgress;
+use crate::ui::site::challenge_progress;
 use crate::ui::site::map::{FAMOUS_ADDRESS, LessonMap, MAP_ADDRESS, lesson_tile};
 use crate::ui::site::offline::KeepOffline;
 use crate::ui::site::progress::solved_before;
@@ -58,9 +59,15 @@ fn Content(&Props { lang }: &Props) -> Html {
             <section class="hero">
                 <h1 id="promise">{ Strings::of(lang).promise }</h1>
                 <p class="hero__more">{ strings.promise_more }</p>
-                <Resume {lang} progress={progress.clone()} on_change={move |()| draw.force_update()}>
-                    <a class="btn btn--primary btn--large" href={LessonRoute::start(FIRST).hash()}>{ strings.start }{ icon(Sign::Onward) }</a>
-                </Resume>
+                <div class="hero__ways">
+                    <a class="btn btn--primary btn--large" href={challenge_hash(NEXT_CHALLENGE, None)} data-role="challenges">
+                        { if challenge_progress::progress().is_begun() { strings.continue_challenges } else { strings.start_challenges } }
+                        { icon(Sign::Onward) }
+                    </a>
+                    <Resume {lang} progress={progress.clone()} on_change={move |()| draw.force_update()}>
+                        <a class="btn btn--large" href={LessonRoute::start(FIRST).hash()}>{ strings.start }</a>
+                    </Resume>
+                </div>
                 <Deferred><HeroLoader {lang} /></Deferred>
             </section>
             <Deferred>{ featured(&progress, lang) }{ design(lang) }{ practice(lang) }</Deferred>

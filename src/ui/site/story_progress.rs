@@ -76,7 +76,7 @@ pub fn Resume(props: &Props) -> Html {
     };
     html! {
         <div class="resume" data-role="resume">
-            { onward.as_ref().map_or_else(|| props.children.clone(), |(it, course)| link(it, course.as_deref(), props.lang)) }
+            { onward.as_ref().map_or_else(|| props.children.clone(), |(it, course)| link(it, course.as_deref(), props)) }
             <p>
                 { onward.as_ref().map(|(it, _)| position_label(it, props.lang)) }
                 <span role="status">
@@ -111,10 +111,12 @@ fn story_to_continue(props: &Props, offered: &[StoryId]) -> Option<(Standing, Op
     Some((standing, None))
 }
 
-fn link(standing: &Standing, course: Option<&str>, lang: Lang) -> Html {
+fn link(standing: &Standing, course: Option<&str>, props: &Props) -> Html {
+    // The main button of the home page leads to the challenges.
+    let (lang, class) = (props.lang, classes!("btn", "btn--large", props.course.is_some().then_some("btn--primary")));
     let title = position(standing.story.lesson).map_or("", |index| abouts()[index].title.get(lang));
     html! {
-        <a class="btn btn--primary btn--large" href={address(standing, course)} data-role="continue">
+        <a {class} href={address(standing, course)} data-role="continue">
             { fill(ProgressStrings::of(lang).onward, &[title]) }{ icon(Sign::Onward) }
         </a>
     }

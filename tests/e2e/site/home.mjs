@@ -74,7 +74,7 @@ async function assertPathFills(visit) {
 }
 
 export default {
-  async 'a click loses the reply, the customer is charged twice, and lesson 1 is the way out'(visits) {
+  async 'a click loses the reply, the customer is charged twice, and that run is the first challenge, solved'(visits) {
     const { page } = await visits.visit(HOME);
     await said(page, 'Click the reply to drop it.');
     const { y, height } = await page.locator('.home__design').boundingBox();
@@ -87,9 +87,13 @@ export default {
     await reply(page).waitFor({ state: 'detached' });
     assert.equal(await page.locator('.hero .message--lost').count(), 1, 'only the lost reply stays');
     assert.deepEqual(await findings(page), []);
-    await page.getByRole('link', { name: 'Fix it: lesson 1' }).click();
-    await page.waitForSelector('[data-role=run]');
-    assert.match(page.url(), /#\/lesson\/retry$/);
+    await page.getByRole('link', { name: 'See the fix' }).click();
+    await page.getByRole('heading', { name: 'You broke it' }).waitFor();
+    await page.getByRole('button', { name: 'Try my moves on the fix' }).waitFor();
+    await page.goBack();
+    await page.getByRole('link', { name: 'Continue the challenges' }).click();
+    await page.getByRole('heading', { name: 'Failed, but charged' }).waitFor();
+    assert.match(page.url(), /#\/challenges\/retry\/failed-but-charged$/);
   },
 
   async 'a finger can do it in Chinese, nothing below moves, and the tiles stand two abreast and follow language and theme'(visits) {
@@ -133,7 +137,7 @@ export default {
     await page.keyboard.press('Enter');
     assert.equal(await caption(), TWICE);
     await page.keyboard.press('Tab');
-    assert.equal(await page.locator(':focus').innerText(), 'Fix it: lesson 1');
+    assert.equal(await page.locator(':focus').innerText(), 'See the fix');
 
     await page.locator('.hero__start button').press('Enter');
     await page.locator('.hero [data-pick="node-0"]').press('Enter');
@@ -150,7 +154,7 @@ export default {
     assert.deepEqual(await hrefs(page.locator(':is([data-role=ways], [data-role=as-student]) a')), ['#/lesson/retry?story=lost&lecture=1', '#/guide', '#/story', '#/course', '#/tasks']);
     await entry('Lab').click();
     await page.locator('[data-page=broken] h1').waitFor();
-    assert.deepEqual(await hrefs(page.locator('.beside__lab a')), ['#/broken', '#/compare', '#/history']);
+    assert.deepEqual(await hrefs(page.locator('.beside__lab a')), ['#/broken', '#/compare', '#/history', '#/broken/famous']);
     // From another page, from the same address, and from the home page.
     for (const leave of [() => {}, () => scrollTo(0, 0), () => (location.hash = '#/')]) {
       await page.evaluate(leave);

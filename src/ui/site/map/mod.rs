@@ -17,7 +17,7 @@ use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::site_url;
 use crate::ui::browser::storage;
 use crate::ui::model::paths::PATHS;
-use crate::ui::model::route::{DESIGN, LessonRoute, Page};
+use crate::ui::model::route::{CHALLENGES, DESIGN, LessonRoute, Page};
 use crate::ui::model::story_progress::StoryProgress;
 use gloo_events::EventListener;
 use std::cell::Cell;
@@ -132,7 +132,7 @@ pub fn page_link(strings: &Strings, page: Page, rest: &str) -> Html {
 pub fn page_links(strings: &Strings) -> Html {
     let entries = [
         (MAP_ADDRESS, strings.bar_lessons),
-        (FAMOUS_ADDRESS, strings.bar_famous),
+        (CHALLENGES, strings.bar_challenges),
         ("#/design", strings.bar_design),
         ("#/broken", strings.bar_lab),
         ("#/teach", strings.bar_teach),
