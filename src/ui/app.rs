@@ -1,5 +1,6 @@
 //! The root component. It picks the page for the URL's hash, and provides the settings to all components.
 
+use super::browser::announcer::{self, announce};
 use super::browser::chunks::{self, Chunk, use_chunks};
 use super::browser::deferred::Deferred;
 use super::browser::enrolment;
@@ -37,6 +38,7 @@ pub fn App() -> Html {
         })
     };
     let title = title(&route, *settings);
+    use_effect_with((visit, title.clone()), |(visit, title)| announce(if *visit > 0 { title } else { "" }));
     use_effect_with((*settings, title), |(settings, title)| {
         settings.wear();
         document().set_title(title);
@@ -64,7 +66,7 @@ pub fn App() -> Html {
         Route::Lesson(_) | Route::NotFound => not_found(Strings::of(settings.lang)),
     };
     let prefs = Prefs { settings: *settings, set };
-    html! { <ContextProvider<Prefs> context={prefs}><Deferred>{ page }</Deferred></ContextProvider<Prefs>> }
+    html! { <ContextProvider<Prefs> context={prefs}><Deferred>{ page }</Deferred>{ announcer::region() }</ContextProvider<Prefs>> }
 }
 
 /// The properties of [`ChunkPage`].

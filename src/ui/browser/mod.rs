@@ -1,6 +1,7 @@
 //! What the page takes from the browser: files, storage, frames, focus and keys.
 
 pub mod animation;
+pub(super) mod announcer;
 pub mod awake;
 pub mod chunks;
 pub mod classroom_url;

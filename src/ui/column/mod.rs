@@ -32,6 +32,7 @@ pub use crate::ui::model::modes::{BUILD_TAB, MEASURE_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::modes::{PLAY_TAB, PRACTICE_TAB, READING_TAB};
 use crate::ui::model::player::task_end::TaskEnd;
 use crate::ui::site::progress::keep_solved;
+use crate::ui::widgets::live_region::Live;
 use crate::ui::widgets::tabs::{Tab, Tabs};
 use conditions::ConditionsQuery;
 use setup::Specs;
@@ -235,7 +236,7 @@ fn SolvedLine(props: &Props) -> Html {
         // Watching a solution solves nothing.
         set_line.set(if *earns_credit { save_solved(strings, &props) } else { None });
     });
-    html! { <div role="status">if let Some(line) = &*line { <p class="story-column__solved">{ line }</p> }</div> }
+    html! { if let Some(line) = &*line { <p class="story-column__solved">{ line }<Live text={line.clone()} /></p> } }
 }
 
 /// Saves the tasks that the run solves. Returns a line on the newly solved ones, except one that has its own card.

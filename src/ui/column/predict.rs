@@ -1,7 +1,7 @@
 //! The card that asks the reader to predict what the run does next. The right answer comes from running a copy of the
 //! world ahead.
 
-use crate::i18n::{Lang, fill};
+use crate::i18n::Lang;
 use crate::session::{Answer, PredictionView};
 use crate::strings::Strings;
 use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
@@ -51,7 +51,7 @@ fn card(lang: Lang, prediction: &PredictionView, prose: Prose, on: &Callback<Com
             <h2 id="predict-title">{ title }</h2>
             { prose_text(parts.question) }
             <ul class="predict__options">{ for options }</ul>
-            { prediction.answer.map(|answer| outcome(lang, prediction, answer, parts)) }
+            { outcome(lang, prediction, parts) }
             { button }
         </section>
     }
@@ -72,30 +72,13 @@ pub(in crate::ui) fn option_look(index: usize, answer: Option<Answer>, is_luck: 
     if is_luck && has_missed { ("btn option option--guessed", None) } else { standing(index, answer) }
 }
 
-fn outcome(lang: Lang, prediction: &PredictionView, answer: Answer, parts: QuestionProse) -> Html {
-    let strings = Strings::of(lang);
-    let right = prediction.options.get(answer.right);
-    let right = right.map(|text| text.get(lang)).unwrap_or_default();
-    let actions = strings.actions();
-    let (hit, miss) = if parts.is_luck() {
-        (actions.predict_lucky, actions.predict_unlucky)
-    } else {
-        (actions.predict_right, actions.predict_wrong)
-    };
-    let (verdict, feedback) = match answer.chosen {
-        chosen if chosen == answer.right => (hit, None),
-        chosen if chosen < prediction.options.len() => (miss, parts.feedback_on(chosen)),
-        // The answer was revealed without a choice, as in presenter mode.
-        _ => ("", None),
-    };
-    // On a phone the feedback pushes the options out of view, so it repeats a choice that missed.
-    let missed_option = prediction.options.get(answer.chosen).filter(|_| answer.chosen != answer.right);
-    let choice = missed_option.map(|option| fill(actions.predict_chosen, &[option.get(lang)]));
-    html! {
-        <div role="status">
-            <p><strong>{ verdict }</strong>{ " " }{ choice }{ fill(actions.predict_ahead, &[right]) }</p>
-            { feedback.map(prose_text) }
+fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse) -> Option<Html> {
+    let outcome = parts.outcome(prediction, lang)?;
+    Some(html! {
+        <div class="predict__outcome">
+            <p><strong>{ outcome.verdict }</strong>{ " " }{ outcome.result }</p>
+            { outcome.feedback.map(prose_text) }
             { prose_text(parts.answer) }
         </div>
-    }
+    })
 }

@@ -108,16 +108,14 @@ pub fn StoryPanel(props: &Props) -> Html {
     }
     let content = cards.and_then(|cards| (cards.card)(lang, props, (!is_introduction).then_some(shown)));
     let content = content.unwrap_or_else(|| introduction(strings, props));
-    let is_busy = matches!(props.way, Way::Driven(_));
     html! {
         <div class="story">
             { cards.filter(|_| !is_introduction).map(|cards| (cards.progress)(strings, props, shown)) }
-            // This live region outlives each card, so that a screen reader announces the next.
             <div ref={card} class="story__card" tabindex="-1">
-                <div aria-live="polite" aria-busy={is_busy.to_string()} hidden={props.followed.is_some()}>{ content }</div>
+                <div hidden={props.followed.is_some()}>{ content }</div>
                 { props.followed.clone().filter(|_| props.asked.is_none()) }
                 { cards.zip(props.asked.as_ref()).map(|(cards, asked)| (cards.story_question)(lang, asked, props.prose, &props.on)) }
-                <p class="quiet story__ahead" role="status">{ cards.map_or("", |cards| (cards.status_line)(strings, props)) }</p>
+                <p class="quiet story__ahead">{ cards.map_or("", |cards| (cards.status_line)(strings, props)) }</p>
             </div>
             { navigation_buttons(lang, props, is_introduction) }
         </div>

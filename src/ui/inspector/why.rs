@@ -5,6 +5,7 @@ use crate::session::EventRow;
 use crate::strings::{PlayStrings, Strings};
 use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
+use crate::ui::widgets::live_region::Live;
 use kit::session::Consequence;
 use yew::prelude::*;
 
@@ -45,7 +46,7 @@ pub(in crate::ui) fn reasons_card(
         })
     });
     html! {
-        <section class="why" aria-labelledby="why-title">
+        <section class="why" tabindex="-1" aria-labelledby="why-title">
             <header class="why__head">
                 <h2 id="why-title">{ strings.more().why_title }</h2>
                 <button type="button" class="btn btn--quiet btn--icon btn--small"
@@ -54,6 +55,7 @@ pub(in crate::ui) fn reasons_card(
                     { icon(Sign::Close) }
                 </button>
             </header>
+            <Live text={Vec::from_iter(reasons.iter().map(|it| it.sentence.as_str())).join(" ")} />
             if !reasons.is_empty() { <ol class="why__reasons">{ for reasons.iter().map(reason) }</ol> }
             <details open={reasons.len() < 2}>
                 <summary>{ PlayStrings::of(lang).all_causes }</summary>

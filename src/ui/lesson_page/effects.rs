@@ -5,6 +5,7 @@ use super::driver::Msg;
 use crate::i18n::Lang;
 use crate::strings::Strings;
 use crate::ui::browser::animation::is_phone;
+use crate::ui::browser::announcer::announce;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::focus::{come_to, find, focus_on, is_on_page, leave_focus};
 use crate::ui::browser::{site_url, storage, texts};
@@ -31,6 +32,8 @@ pub struct BrowserEffects {
     scroll_to: Option<&'static str>,
     /// The selector of an element to focus without scrolling. Applied after `scroll_to`.
     focus: Option<&'static str>,
+    /// They wait for the next render, since a screen reader stops speaking when the focus moves.
+    announcements: Vec<String>,
     narration_timer: Option<Timeout>,
     needs_stage_hint: bool,
 }
@@ -38,7 +41,7 @@ pub struct BrowserEffects {
 impl BrowserEffects {
     pub fn new() -> Self {
         let needs_stage_hint = storage::get(STAGE_HINT_KEY).is_none();
-        Self { scroll_to: None, focus: None, narration_timer: None, needs_stage_hint }
+        Self { scroll_to: None, focus: None, announcements: Vec::new(), narration_timer: None, needs_stage_hint }
     }
 
     pub fn needs_stage_hint(&self) -> bool {
@@ -53,6 +56,7 @@ impl BrowserEffects {
         for effect in player.take_effects() {
             match effect {
                 Effect::Focus(focus) => self.plan_focus(focus),
+                Effect::Announce(text) => self.announcements.push(text),
                 Effect::Navigate(address) => site_url::go_to(&address),
                 Effect::FetchLinkCodec => on.fetch(Chunk::Links),
                 Effect::FetchRepairs => on.fetch(Chunk::Tools),
@@ -99,7 +103,7 @@ impl BrowserEffects {
             Focus::ContinueOrRunButton => self.scroll_to = Some(".story__onward, .transport__play"),
             Focus::StorySummary => self.scroll_to = Some(".story__end, .story__onward, .transport__play"),
             Focus::Question => self.scroll_to = Some(".predict"),
-            Focus::Answer => self.scroll_to = Some(".predict [role=status]"),
+            Focus::Answer => self.scroll_to = Some(".predict__outcome"),
             Focus::Violation => self.scroll_to = Some(".climax"),
             Focus::Causes => self.scroll_to = Some(".why"),
             Focus::Measurements => self.scroll_to = Some("#tab-measure"),
@@ -128,6 +132,7 @@ impl BrowserEffects {
         if let Some(selector) = self.focus.take() {
             focus_on(selector);
         }
+        announce(&core::mem::take(&mut self.announcements).join(" "));
     }
 }
 

@@ -1,6 +1,10 @@
 //! A lesson's prose: HTML that was rendered and checked when the site was built.
 
+use crate::i18n::{Lang, fill};
 use crate::lessons::Section;
+use crate::session::PredictionView;
+use crate::strings::Strings;
+use kit::board::plain_text;
 
 /// The prose of a lesson in one language.
 #[derive(Copy, Clone, Debug)]
@@ -84,6 +88,44 @@ impl QuestionProse {
         let item = items.take(option + 1).last()?;
         item.split("</li>").next()
     }
+
+    /// `None` until the question is answered.
+    pub fn outcome(self, question: &PredictionView, lang: Lang) -> Option<PredictionOutcome> {
+        let (answer, actions) = (question.answer?, Strings::of(lang).actions());
+        let (hit, miss) = if self.is_luck() {
+            (actions.predict_lucky, actions.predict_unlucky)
+        } else {
+            (actions.predict_right, actions.predict_wrong)
+        };
+        let (verdict, feedback) = match answer.chosen {
+            chosen if chosen == answer.right => (hit, None),
+            chosen if chosen < question.options.len() => (miss, self.feedback_on(chosen)),
+            // The answer was revealed without a choice, as in presenter mode.
+            _ => ("", None),
+        };
+        let option = |index: usize| question.options.get(index).map(|text| text.get(lang));
+        // On a phone the feedback pushes the options out of view, so it repeats a choice that missed.
+        let missed = option(answer.chosen).filter(|_| answer.chosen != answer.right);
+        let choice = missed.map(|option| fill(actions.predict_chosen, &[option])).unwrap_or_default();
+        let result = choice + &fill(actions.predict_ahead, &[option(answer.right).unwrap_or_default()]);
+        Some(PredictionOutcome { verdict, result, feedback })
+    }
+}
+
+/// How a prediction has turned out.
+pub(crate) struct PredictionOutcome {
+    pub verdict: &'static str,
+    /// What the run does, in plain text.
+    pub result: String,
+    /// HTML on the option that was chosen wrongly.
+    pub feedback: Option<&'static str>,
+}
+
+/// HTML as one line of plain text.
+pub(crate) fn spoken(html: &str) -> String {
+    let text = Vec::from_iter(plain_text(html).split_whitespace()).join(" ");
+    let entities = [("&quot;", "\""), ("&lt;", "<"), ("&gt;", ">"), ("&amp;", "&")];
+    entities.into_iter().fold(text, |text, (entity, sign)| text.replace(entity, sign))
 }
 
 /// Splits a section at its horizontal rule, into a question and its answer.
@@ -94,7 +136,6 @@ pub fn halves(html: &'static str) -> (&'static str, &'static str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::i18n::Lang;
 
     #[test]
     fn only_a_question_of_luck_has_the_note() {

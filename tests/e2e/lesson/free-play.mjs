@@ -176,7 +176,7 @@ async function hearsAndReloads(lesson) {
   await crash(lesson, (await lesson.leader()).id);
   await lesson.skipTo(`${TOLD}--major`);
   await lesson.pause();
-  const heard = page.locator('.lesson > .unseen[aria-live]');
+  const heard = page.locator('#announcer');
   await heard.filter({ hasText: await page.locator(`${TOLD}--major`).first().innerText() }).waitFor({ state: 'attached' });
   assert.doesNotMatch(await heard.textContent(), / lost/, 'only bold lines are heard');
   const [told, before] = [await title(page), await lesson.pause()];

@@ -184,7 +184,7 @@ export default {
       await lesson.rendered();
       await lesson.skipTo(RESTS);
     }
-    await page.locator('.lesson > .unseen[aria-live]', { hasText: /charges 5 again.*Without a key: charged twice/ }).waitFor({ state: 'attached' });
+    await page.locator('#announcer', { hasText: /charges 5 again.*Without a key: charged twice/ }).waitFor({ state: 'attached' });
     assert.deepEqual(await findings(page), []);
     const [status, { hash }] = [await lesson.status(), await lesson.share()];
     await lesson.show('tasks');

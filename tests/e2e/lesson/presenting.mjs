@@ -48,7 +48,7 @@ async function questionKeepsTable(lesson) {
   const idle = page.locator('.link .link__wire');
   assert.deepEqual([...new Set(await idle.evaluateAll((all) => all.map((it) => getComputedStyle(it).opacity)))], ['0']);
   await click(lesson, 'PageDown');
-  assert.match(await page.innerText('.hall__question [role=status]'), /In this run the answer is “no”\.\s+Voters first compare/);
+  assert.match(await page.innerText('.hall__question .predict__outcome'), /In this run the answer is “no”\.\s+Voters first compare/);
   assert.ok((await isWhole(page, '.hall__question')) && (await lesson.inView('[data-role=logs] tbody')));
   assert.deepEqual(await findings(page), []);
 }

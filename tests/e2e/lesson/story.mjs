@@ -95,7 +95,7 @@ async function throughQuestion({ page }, labels, answer) {
   assert.equal(await page.locator('.notes .pin:visible').count(), 0, 'whose numbers go with it');
   assert.equal(await next.innerText(), labels[1]);
   await answer();
-  await beginsInView(page, '.predict [role=status] p');
+  await beginsInView(page, '.predict__outcome p');
   assert.equal(await page.locator('.predict > .btn').count(), 0, 'the story has one button that goes on');
   await next.click();
   await page.locator('.predict').waitFor({ state: 'detached' });

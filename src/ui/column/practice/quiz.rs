@@ -14,6 +14,7 @@ use crate::ui::model::practice::attempt::Attempt;
 use crate::ui::model::practice::round::Press;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::site::quiz_progress::{save, saved};
+use crate::ui::widgets::live_region::Live;
 use practice::Practice;
 use yew::prelude::*;
 
@@ -171,7 +172,8 @@ fn result_page(page: &Props, state: &State, on_press: &Callback<Press>, lang: La
     html! {
         <div class="page practice-summary">
             { banner(page, state, lang) }
-            <h2 class="practice__title" tabindex="-1">{ score }</h2>
+            <h2 class="practice__title" tabindex="-1">{ score.clone() }</h2>
+            <Live text={format!("{} {}", score.unwrap_or_default(), if state.is_review { "" } else { verdict })} />
             <p>{ progress(round) }</p>
             if !state.is_review { <strong data-role="verdict">{ verdict }</strong> }
             { missed_cases(page.practice, round, &page.tab, lang) }

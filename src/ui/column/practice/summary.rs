@@ -7,18 +7,21 @@ use crate::strings::PracticeStrings;
 use crate::ui::model::practice::round::{Press, QUESTIONS, Round};
 use crate::ui::site::practice_progress::best_score;
 use crate::ui::widgets::icons::{Sign, icon};
+use crate::ui::widgets::live_region::Live;
 use practice::{KindInfo, Practice};
 use yew::prelude::*;
 
 pub fn draw(practice: &Practice, round: &Round, tab: &Props, on_press: &Callback<Press>, lang: Lang) -> Html {
     let (strings, missed) = (PracticeStrings::of(lang), round.missed());
     let out_of_all = |words, score: usize| fill(words, &[&score.to_string(), &QUESTIONS.to_string()]);
+    let score = round.score().map(|it| out_of_all(strings.score, it)).unwrap_or_default();
     html! {
         <div class="page practice-summary">
             if tab.is_presenting {
                 <h2 class="practice__title" tabindex="-1">{ strings.presented }</h2>
             } else {
-                <h2 class="practice__title" tabindex="-1">{ round.score().map(|it| out_of_all(strings.score, it)) }</h2>
+                <h2 class="practice__title" tabindex="-1">{ score.clone() }</h2>
+                <Live text={score} />
                 <p>{ progress(round) }{ best_score(tab.lesson).map(|it| out_of_all(strings.best, it)) }</p>
                 if missed.is_empty() { <p>{ strings.none_missed }</p> }
                 { missed_cases(practice, round, tab, lang) }

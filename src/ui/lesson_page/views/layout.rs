@@ -15,7 +15,6 @@ use crate::ui::model::modes::{PRACTICE_TAB, READING_TAB};
 use crate::ui::model::player::overlays::Overlay;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::site::shell::Shell;
-use crate::ui::widgets::live_region::Live;
 use yew::prelude::*;
 
 /// Draws the dialog *Add to my story*.
@@ -97,7 +96,7 @@ pub fn lesson_overlays(view: &View, page: &LessonPage) -> Html {
         Some(chunk) => (chunk.tools.presenter)(page),
         None => view.loading_over_page(&[Chunk::Tools], &view.on.toggle_presenter),
     });
-    html! { <>{ overlays(view) }{ presenter.unwrap_or_default() }{ live_region(view) }</> }
+    html! { <>{ overlays(view) }{ presenter.unwrap_or_default() }</> }
 }
 
 /// The tray, the open menu or dialog, and the notices.
@@ -113,10 +112,4 @@ pub fn overlays(view: &View) -> Html {
         (None, None) => view.loading_over_page(&[Chunk::Tools], &view.on.command.reform(|()| Command::ToggleTray)),
     };
     html! { <>{ open }{ warnings::notices(view) }</> }
-}
-
-pub fn live_region(view: &View) -> Html {
-    // Announcements tell of the whole run, which one node does not see.
-    let text = if view.player.panels().viewpoint().is_some() { "" } else { view.player.outbox().announcement() };
-    html! { <Live key={view.lang.tag()} text={text.to_owned()} /> }
 }

@@ -156,7 +156,7 @@ fn question(view: &View) -> Option<Html> {
             <h2 id="predict-title">{ title }</h2>
             if right_option.is_none() { { prose_text(parts.question) } }
             <ol class="predict__options">{ for options }</ol>
-            <div role="status">
+            <div class="predict__outcome">
                 if let Some(option) = right_option {
                     <p><strong>{ fill(view.strings.actions().predict_answer, &[option.get(view.lang)]) }</strong></p>
                     { prose_text(parts.answer) }

@@ -47,7 +47,8 @@ pub fn strip(view: &View) -> Html {
                 <Timeline status={snapshot.status.clone()} marks={snapshot.marks.clone()} branches={snapshot.branches.clone()}
                     lanes={&view.queries.lanes} revision={snapshot.revision} actors={view.lane_nodes.clone()}
                     since={timeline_window(view)} flags={view.explanation.timeline_flags().clone()}
-                    chart={chart(view).filter(|_| !has_large_chart(view))} zooms={view.player.is_free()} on={&view.on.command} />
+                    chart={chart(view).filter(|_| !has_large_chart(view))} zooms={view.player.is_free()}
+                    is_playing={view.player.clock().is_running()} on={&view.on.command} />
             </Deferred>
         </div>
     }

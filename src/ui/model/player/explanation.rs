@@ -37,8 +37,6 @@ pub struct ActExplanation {
     chapters: Rc<[Rc<Chapter>]>,
     /// The nodes of the lines at whose moment the run stands, after a rewind.
     marked_nodes: Vec<NodeId>,
-    /// What a screen reader was last given.
-    spoken: String,
     guarantee: Option<GuaranteeView>,
     playground: Option<PlaygroundView>,
     /// The time of the playground's next planned act.
@@ -128,14 +126,8 @@ impl ActExplanation {
         self.search.as_mut().is_none_or(|(search, _)| search.work(now, is_out_of_time))
     }
 
-    /// Updates the report, the guarantee, and the playground's view and next planned time. If the report or outcomes
-    /// have changed, it returns them as text for a screen reader.
-    pub fn update_contents(
-        &mut self,
-        run: &dyn Session,
-        playground: Option<&Playground>,
-        lang: Lang,
-    ) -> Option<String> {
+    /// Updates the report, the guarantee, and the playground's view and next planned time.
+    pub fn update_contents(&mut self, run: &dyn Session, playground: Option<&Playground>, lang: Lang) {
         let found = self
             .search
             .as_ref()
@@ -151,16 +143,19 @@ impl ActExplanation {
         {
             guarantee.words.extend([" ", exception.get(lang)]);
         }
-        // A suggestion's sentences and its outcomes are heard as one.
-        let separator = if report.as_ref().is_some_and(|it| it.is_suggested) { " " } else { "\n" };
-        let mut spoken = report.as_ref().map_or_else(Vec::new, |it| spoken_report(it, self.chapters.last(), lang));
-        spoken.extend(self.spoken_outcomes(lang));
         if self.report.as_deref() != report.as_ref() {
             self.report = report.map(Rc::new);
         }
-        let spoken = spoken.join(separator);
-        let previous = core::mem::replace(&mut self.spoken, spoken.clone());
-        (previous != spoken).then_some(spoken)
+    }
+
+    /// The sentences that a screen reader should know now. Gauges change all the time, so they wait for a pause.
+    pub fn spoken(&self, is_running: bool, lang: Lang) -> Vec<String> {
+        let Some(report) = &self.report else { return Vec::new() };
+        let mut spoken = spoken_events(report, self.chapters.last(), lang);
+        let gauges = report.gauges.iter().filter(|_| !is_running);
+        spoken.extend(gauges.chain(&report.ending).chain(&report.conclusion).cloned());
+        spoken.extend(self.spoken_outcomes(lang));
+        spoken
     }
 
     /// Updates the marks on the stage and the timeline. Pins, which show the sentences' numbers, are included only if
@@ -221,9 +216,8 @@ pub fn side_label(view: &PlaygroundView, side: usize, strings: &PlayStrings) -> 
     }
 }
 
-/// What a screen reader should know, of which the live region says the parts that are new. A line that only counts
-/// repeats is left out.
-fn spoken_report(report: &Report, chapter: Option<&Rc<Chapter>>, lang: Lang) -> Vec<String> {
+/// The last act and its major events. A line that only counts repeats is left out.
+fn spoken_events(report: &Report, chapter: Option<&Rc<Chapter>>, lang: Lang) -> Vec<String> {
     let mut spoken = Vec::from_iter(report.consequences.iter().map(|it| it.sentence.clone()));
     if let Some(chapter) = chapter.filter(|_| !report.is_suggested) {
         // Collect the latest lines first and the title last, and then reverse them into reading order.
@@ -235,6 +229,5 @@ fn spoken_report(report: &Report, chapter: Option<&Rc<Chapter>>, lang: Lang) -> 
         spoken.push(chapter.title.clone() + lang.pick(".", "。"));
         spoken.reverse();
     }
-    spoken.extend(report.gauges.iter().chain(&report.ending).chain(&report.conclusion).cloned());
     spoken
 }

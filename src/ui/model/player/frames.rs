@@ -46,6 +46,7 @@ pub struct RedrawTimer {
 impl RunPlayer {
     /// Plays the animation frame with this time stamp. Returns whether the snapshot has changed.
     pub fn frame(&mut self, frame_ms: f64) -> bool {
+        self.announcer.frame_ms = frame_ms;
         let redraw = play_frame(self, frame_ms, advance);
         match redraw {
             Redraw::Nothing => {}
@@ -77,10 +78,11 @@ impl RunPlayer {
         let expects_acts = self.is_free() && [PLAY_TAB, TASKS_TAB].contains(&self.modes.tab());
         match cause {
             Advance::Question => {
-                self.outbox.announce(self.strings().actions().question_waits);
                 // If the run is paused at a card, the question stays hidden so that the learner reads the card first.
                 if cards::paused_at(self).is_none() {
                     story::show_question(self);
+                } else {
+                    self.outbox.announce(self.strings().actions().question_waits);
                 }
             }
             Advance::Violation => {

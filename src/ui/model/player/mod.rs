@@ -6,6 +6,7 @@
 //! lesson's own page has: tabs, *Continue* and lectures.
 
 mod acts;
+mod announcer;
 mod armed;
 pub mod arrival;
 pub mod cards;
@@ -104,6 +105,7 @@ pub struct RunPlayer {
     explanation: ActExplanation,
     snapshot: Snapshot,
     redraws: frames::RedrawTimer,
+    announcer: announcer::Announcer,
     outbox: Outbox,
 }
 
@@ -134,6 +136,7 @@ impl RunPlayer {
             explanation: ActExplanation::default(),
             snapshot: Snapshot::empty(session.status()),
             redraws: frames::RedrawTimer::default(),
+            announcer: announcer::Announcer::default(),
             outbox: Outbox::default(),
         }
     }

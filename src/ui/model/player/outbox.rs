@@ -17,6 +17,8 @@ pub static BRANCHED: Text = Text::new(
 #[derive(Clone, PartialEq, Debug)]
 pub enum Effect {
     Focus(Focus),
+    /// Gives plain text to screen readers.
+    Announce(String),
     /// Goes to an address of the site.
     Navigate(String),
     /// Fetches the code that writes a run's link, without which a reload would lose the run.
@@ -91,17 +93,11 @@ pub struct Outbox {
     effects: Vec<Effect>,
     notices: Vec<Notice>,
     last_notice_id: u32,
-    announcement: String,
-    last_announced_event: String,
 }
 
 impl Outbox {
     pub fn notices(&self) -> &[Notice] {
         &self.notices
-    }
-
-    pub fn announcement(&self) -> &str {
-        &self.announcement
     }
 
     pub fn emit(&mut self, effect: Effect) {
@@ -152,15 +148,7 @@ impl Outbox {
     }
 
     pub fn announce(&mut self, text: &str) {
-        text.clone_into(&mut self.announcement);
-    }
-
-    /// Announces the run's latest event only once, so that it does not replace a later announcement.
-    pub fn announce_event(&mut self, text: &str) {
-        if self.last_announced_event != text {
-            text.clone_into(&mut self.last_announced_event);
-            self.announce(text);
-        }
+        self.emit(Effect::Announce(text.to_owned()));
     }
 }
 

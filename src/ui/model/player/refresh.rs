@@ -7,8 +7,8 @@ use super::outbox::Effect;
 use super::overlays::Overlay;
 use super::snapshot::set_if_changed;
 use super::violation::FailedProperty;
-use super::{PageKind, RunPlayer, cards, switching, task_end};
-use crate::session::{Drive, EventKind, Session, short};
+use super::{PageKind, RunPlayer, announcer, cards, switching, task_end};
+use crate::session::{Drive, Session, short};
 use crate::sim::{Input, MessageFault};
 use crate::ui::model::focus::{after_card, before_card};
 use crate::ui::model::modes::{Authorship, Mode, PLAY_TAB, STORY_TAB};
@@ -31,10 +31,10 @@ impl RunPlayer {
             refresh_panels(self);
         }
         refresh_interruptions(self);
-        announce_latest_event(self);
         self.refresh_stage();
         refresh_explanation(self);
         refresh_marks(self);
+        announcer::announce(self);
         // Query the causes again if they have no text, which happens until the code that describes events has loaded.
         if let Some(event) = self.panels.causes().last().filter(|event| event.words.is_empty()) {
             self.panels.show_causes(self.run.borrow().why(event.id, self.lang));
@@ -121,22 +121,6 @@ fn violation(player: &RunPlayer, run: &dyn Session) -> Option<FailedProperty> {
     }
 }
 
-/// Announces the latest event to screen readers, except during autoplay. While an act's explanation exists, that is
-/// announced instead, unless the learner has just stepped through the paused run.
-fn announce_latest_event(player: &mut RunPlayer) {
-    let run = player.run.borrow();
-    let is_playing = player.clock.is_running();
-    let has_stepped = !is_playing && player.snapshot.status.step != run.status().step;
-    if player.modes.is_autoplay() || player.explanation.report().is_some() && !has_stepped {
-        return;
-    }
-    // An empty list means events of all kinds.
-    let kinds: &[EventKind] = if is_playing { &[EventKind::Fault, EventKind::Note, EventKind::Client] } else { &[] };
-    if let Some(event) = run.events(None, 1, None, kinds, player.lang).first() {
-        player.outbox.announce_event(&event.words);
-    }
-}
-
 /// Builds the stage's contents, highlighting the nodes that the current card or question is about.
 fn staging(player: &RunPlayer, run: &dyn Session) -> Staging {
     let RunPlayer { snapshot, clock, overlays, modes, lang, .. } = player;
@@ -202,9 +186,7 @@ fn refresh_explanation(player: &mut RunPlayer) {
     let authorship = authorship(player);
     player.explanation.select_act(run, authorship, player.modes.playground_mut(), player.lang);
     player.compute_explanation();
-    if let Some(announcement) = player.explanation.update_contents(run, player.modes.playground(), player.lang) {
-        player.outbox.announce(&announcement);
-    }
+    player.explanation.update_contents(run, player.modes.playground(), player.lang);
     let last = player.explanation.chapters().last().and_then(|chapter| chapter.lines.last());
     let reveals_answer = last.is_some_and(|last| player.questions.is_guess_spoiled_by(last.at));
     if reveals_answer && !(player.platform.is_guess_unfolded)() {

@@ -14,6 +14,7 @@ use crate::ui::stage::terms::Named;
 use crate::ui::stage::{Pick, Stage};
 use crate::ui::widgets::dropdown::Dropdown;
 use crate::ui::widgets::icons::{Sign, icon};
+use crate::ui::widgets::live_region::Live;
 use kit::session::Playable;
 use yew::prelude::*;
 
@@ -38,6 +39,7 @@ impl Controller {
         let onkeydown = ctx
             .link()
             .batch_callback(move |it: KeyboardEvent| (has_choices && it.key() == "Escape").then_some(Msg::Cancel));
+        let (news, is_stuck) = (self.news(prefs.lang()), self.warning == Some(Warning::NothingHappens));
         let style = format!("--stage:{}px", self.attempt.challenge.picture.height_px());
         html! {
             <>
@@ -48,7 +50,8 @@ impl Controller {
                     <div class="challenge__text" tabindex="-1">{ text }</div>
                     <div class="challenge__buttons" key={is_over.to_string()}>{ buttons }</div>
                     { self.stage(ctx) }
-                    <p class="challenge__news" role="status">{ self.news(prefs.lang()) }</p>
+                    <p class="challenge__news" data-asks={is_stuck.then_some("")}>{ &news }</p>
+                    <Live text={news.clone()} />
                 </main>
             </>
         }
@@ -97,19 +100,23 @@ impl Controller {
     }
 
     /// What the last press has brought. Where a press is a span of time, it begins with the clock.
-    fn news(&self, lang: Lang) -> Html {
+    fn news(&self, lang: Lang) -> String {
         if let Some(replay) = &self.replay {
-            return html! { { say!(lang, "The repaired system: {}", "修复后的系统：{}", in_lang(replay.fix.names[1], lang)) } };
+            return say!(lang, "The repaired system: {}", "修复后的系统：{}", in_lang(replay.fix.names[1], lang));
         }
         if self.playback.is_some() {
-            return Html::default();
+            return String::new();
         }
         if self.warning == Some(Warning::NothingHappens) {
             let span = short(HORIZON);
-            return html! { <b>{ say!(lang, "Nothing would happen in the next {span}. It is your move.", "接下来的 {span} 内不会有事发生。该你出手了。") }</b> };
+            return say!(
+                lang,
+                "Nothing would happen in the next {span}. It is your move.",
+                "接下来的 {span} 内不会有事发生。该你出手了。"
+            );
         }
         if !self.attempt.can_undo() {
-            return html! { { lang.pick("Time stands still until you press a button.", "在你按下按钮之前，时间是静止的。") } };
+            return say!(lang, "Time stands still until you press a button.", "在你按下按钮之前，时间是静止的。");
         }
         let elapsed_s = decimal(self.attempt.elapsed().0 as f64 / 1e6, 1);
         let clock = self
@@ -118,7 +125,7 @@ impl Controller {
             .pace
             .step
             .map(|_| say!(lang, "{elapsed_s} s have passed.", "已过去 {elapsed_s} s。"));
-        html! { { Vec::from_iter(clock.into_iter().chain(self.attempt.news(NEWS_MAX, lang))).join(lang.pick(" ", "")) } }
+        Vec::from_iter(clock.into_iter().chain(self.attempt.news(NEWS_MAX, lang))).join(lang.pick(" ", ""))
     }
 
     fn text(&self, ctx: &Context<Self>) -> Html {

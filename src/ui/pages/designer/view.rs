@@ -131,7 +131,7 @@ impl Controller {
                 <div class="designer__board">{ self.board(ctx) }{ self.part.map(|part| self.settings(ctx, part)) }</div>
                 { self.scorecard(ctx, chart.clone()) }
                 <div class="designer__chart">{ chart }</div>
-                <Live key={lang.tag()} text={self.announcement(lang)} />
+                <Live text={self.announcement(lang)} waits=true />
             </>
         }
     }

@@ -161,7 +161,7 @@ impl Component for WatchStage {
                 if let Some(inspector) = inspector::inspector(view) { <div class="lesson__over">{ inspector }</div> }
                 { stage::with_tools(view, stage::stage(view)) }
                 if let Some(overview) = overview { <div class="lesson__strip">{ overview }</div> } else { { strip::strip(view) } }
-                { dock::dock(view) }{ layout::overlays(view) }{ layout::live_region(view) }
+                { dock::dock(view) }{ layout::overlays(view) }
             </>
         }
     }

@@ -133,7 +133,7 @@ impl Component for RunStage {
                 }
                 { inspector::inspector(view).unwrap_or_else(|| html! { <Debugger strip={strip::strip(view)} /> }) }
                 <div class="workshop__dock">{ dock::dock(view) }</div>
-                { layout::overlays(view) }{ layout::live_region(view) }
+                { layout::overlays(view) }
             </>
         }
     }

@@ -66,6 +66,9 @@ pub struct TimelineProps {
     pub flags: Rc<Vec<Flag>>,
     /// Whether to show the zoom buttons and the legend.
     pub zooms: bool,
+    /// While the run plays, the slider keeps one value, since a screen reader speaks every change of it.
+    #[prop_or_default]
+    pub is_playing: bool,
     /// Called with the reader's actions.
     pub on: Callback<Command>,
 }
@@ -74,7 +77,7 @@ pub struct TimelineProps {
 // stands in for the lanes and the chart.
 impl PartialEq for TimelineProps {
     fn eq(&self, other: &Self) -> bool {
-        self.status == other.status
+        (&self.status, self.is_playing) == (&other.status, other.is_playing)
             && Rc::ptr_eq(&self.marks, &other.marks)
             && Rc::ptr_eq(&self.branches, &other.branches)
             && Rc::ptr_eq(&self.flags, &other.flags)
@@ -223,7 +226,7 @@ fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Ht
                 <div class="timeline__current">
                     <LanesView query={&props.lanes} revision={props.revision} actors={props.actors.clone()} {window}
                         flags={props.flags.clone()} now={props.status.now} />
-                    <Track status={props.status.clone()} {window} marks={props.marks.clone()} {bar_style}
+                    <Track status={props.status.clone()} is_playing={props.is_playing} {window} marks={props.marks.clone()} {bar_style}
                         on={&props.on} />
                 </div>
             } else {
@@ -236,6 +239,7 @@ fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Ht
 #[derive(Properties)]
 struct TrackProps {
     status: Status,
+    is_playing: bool,
     window: Stretch,
     marks: Rc<Vec<TimelineMark>>,
     /// The inline style of the bar that covers the simulated time.
@@ -247,6 +251,7 @@ impl PartialEq for TrackProps {
     fn eq(&self, other: &Self) -> bool {
         (&self.status, self.window, &self.bar_style) == (&other.status, other.window, &other.bar_style)
             && Rc::ptr_eq(&self.marks, &other.marks)
+            && self.is_playing == other.is_playing
     }
 }
 
@@ -297,12 +302,15 @@ fn Track(props: &TrackProps) -> Html {
     };
     let steps = [status.step, status.steps_known].map(|step| step.to_string());
     let steps = fill(strings.step_of, &[&steps[0], &steps[1]]);
-    let text = format!("{}, {steps}", status.now);
+    let (now, end, text) = match props.is_playing {
+        true => (Micros::ZERO, Micros::ZERO, strings.lang().pick("playing", "正在播放").to_owned()),
+        false => (status.now, status.known_until, format!("{}, {steps}", status.now)),
+    };
     html! {
         <div ref={track} class="timeline__track" role="slider" tabindex="0" aria-label={strings.timeline}
             title={strings.timeline_hint} aria-valuemin="0"
-            aria-valuemax={status.known_until.as_ms().to_string()}
-            aria-valuenow={status.now.as_ms().to_string()} aria-valuetext={text}
+            aria-valuemax={end.as_ms().to_string()}
+            aria-valuenow={now.as_ms().to_string()} aria-valuetext={text}
             onpointerdown={on_down} onpointermove={on_move} onpointerup={on_up.clone()}
             onpointercancel={on_up} onkeydown={on_key}>
             <div class="timeline__known" ~style={props.bar_style.clone()} />

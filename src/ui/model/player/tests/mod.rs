@@ -1,5 +1,6 @@
 //! Drives the whole model as the page does. Presses are written as in `tests/it/released/presses-*.txt`.
 
+mod announcer;
 mod free_play;
 mod inspector;
 mod random;
@@ -56,6 +57,8 @@ fn stored_run(lesson: &Opening, name: &str) -> Box<dyn Session> {
 struct Page {
     model: LessonModel,
     frame_ms: f64,
+    /// What was announced, with the time stamp of the frame.
+    heard: Vec<(f64, String)>,
 }
 
 impl Page {
@@ -75,7 +78,7 @@ impl Page {
         model.arrive(route, address, false);
         model.player.receive_prose(&route.id, Lang::En, Some(Prose(prose(&route.id, Lang::En))));
         model.player.refresh();
-        Self { model, frame_ms: 0.0 }
+        Self { model, frame_ms: 0.0, heard: Vec::new() }
     }
 
     fn player(&self) -> &RunPlayer {
@@ -107,9 +110,15 @@ impl Page {
 
     fn command(&mut self, command: Command) {
         self.model.command(command);
+        self.perform_effects();
+    }
+
+    fn perform_effects(&mut self) {
         for effect in self.model.player.take_effects() {
-            if let Effect::Navigate(address) = effect {
-                *self = Self::open(&address);
+            match effect {
+                Effect::Navigate(address) => *self = Self::open(&address),
+                Effect::Announce(text) => self.heard.push((self.frame_ms, text)),
+                _ => {}
             }
         }
     }
@@ -119,6 +128,7 @@ impl Page {
             if self.player().clock.is_running() {
                 self.frame_ms += FRAME_MS_MAX;
                 self.model.player.frame(self.frame_ms);
+                self.perform_effects();
             }
         }
     }
