@@ -37,6 +37,8 @@ pub fn App() -> Html {
             settings.set(new);
         })
     };
+    // Announcements in the other language must go before the page's effects announce anything in this one.
+    use_memo(settings.lang, |_| announcer::clear());
     let title = title(&route, *settings);
     use_effect_with((visit, title.clone()), |(visit, title)| announce(if *visit > 0 { title } else { "" }));
     use_effect_with((*settings, title), |(settings, title)| {

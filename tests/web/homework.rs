@@ -137,8 +137,7 @@ async fn a_reader_whose_browser_keeps_nothing_is_told_once() {
     let acts = acts.borrow();
     let warned = acts.iter().filter(|act| **act == Command::Warn(EN.actions().unkept));
     assert_eq!(warned.count(), 1);
-    let praised = acts.iter().filter(|act| matches!(act, Command::NotifySuccess(_)));
-    assert_eq!(praised.count(), 2);
+    assert!(column.text(".story-column__solved").starts_with("Task solved:"));
     let runs = solved_before("raft");
     assert!(runs.len() == 2 && runs.iter().all(|solved| solved.link.is_some()));
 }

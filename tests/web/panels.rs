@@ -394,11 +394,11 @@ async fn a_question_explains_itself_only_once_answered() {
     card.update(props(Some(answer))).await;
     assert!(card.text("section").contains(explanation));
     assert_eq!(
-        card.text("[role=status] > p"),
+        card.text(".predict__outcome > p"),
         "Not this time. You chose “yes”. The simulator ran ahead, and the answer was “no”."
     );
     let reply = "S1 got no majority.";
-    assert!(card.text("[role=status]").contains(reply), "who chose yes is answered");
+    assert!(card.text(".predict__outcome").contains(reply), "who chose yes is answered");
     assert_eq!(card.text(".option--right"), "no");
     assert_eq!(card.text(".option--wrong"), "yes");
     click(&card.named(EN.actions().predict_go_on)).await;
@@ -413,7 +413,7 @@ async fn a_question_explains_itself_only_once_answered() {
     card.update(of_luck(None)).await;
     assert!(card.text("section").contains("The answer depends on chance."));
     card.update(of_luck(Some(answer))).await;
-    assert!(card.text("[role=status]").starts_with("This run goes another way."));
+    assert!(card.text(".predict__outcome").starts_with("This run goes another way."));
     assert_eq!(card.text(".option--guessed:not(.option--wrong, :has(svg))"), "A2");
 }
 
@@ -442,13 +442,13 @@ async fn a_solved_task_stays_solved_in_the_next_run() {
     column.update(props(Some(44))).await;
     assert_eq!(column.text(".task__light"), EN.more().task_solved);
     let title = prose().title("task.two-terms");
-    let notice = Command::NotifySuccess(fill(EN.actions().task_solved_now, &[&title]));
-    assert_eq!(*acts.borrow(), [notice], "told once");
+    assert_eq!(column.text(".story-column__solved"), fill(EN.actions().task_solved_now, &[&title]));
     column.update(props(None)).await;
     assert_eq!(column.text(".task__light"), EN.more().task_solved);
     assert!(column.text(".task").contains(EN.more().task_solved_before));
     column.update(props(Some(45))).await;
-    assert_eq!(acts.borrow().len(), 1, "it is no news any more");
+    assert!(column.all(".story-column__solved").is_empty(), "it is no news any more");
+    assert_eq!(*acts.borrow(), [], "a quiet line, and no notice");
 }
 
 #[wasm_bindgen_test]

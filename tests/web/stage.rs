@@ -18,6 +18,14 @@ use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Element, HtmlInputElement};
 use yew::platform::time::sleep;
 
+/// Opens the menu of S1, with its rarer acts.
+async fn open_whole_menu(page: &Mounted) {
+    page.click("[data-pick=node-0]").await;
+    if page.has("[data-role=more-acts][aria-expanded=false]") {
+        page.click("[data-role=more-acts]").await;
+    }
+}
+
 #[wasm_bindgen_test]
 async fn a_click_opens_a_menu_and_a_crash_goes_into_the_script() {
     let page = mount(raft()).await;
@@ -35,7 +43,7 @@ async fn a_click_opens_a_menu_and_a_crash_goes_into_the_script() {
 async fn a_menu_has_only_what_can_be_done_now() {
     let page = mount(raft()).await;
     let offered = async || {
-        page.click("[data-pick=node-0]").await;
+        open_whole_menu(&page).await;
         let words = page.find(".menu").text_content().unwrap();
         ["Pause", "Restart with a wiped disk"].map(|act| words.contains(act))
     };
@@ -49,7 +57,7 @@ async fn a_menu_has_only_what_can_be_done_now() {
 async fn a_field_shows_the_present_value() {
     let page = mount(raft()).await;
     for (present, typed) in [("0", "70"), ("70", "0")] {
-        page.click("[data-pick=node-0]").await;
+        open_whole_menu(&page).await;
         let field: HtmlInputElement = page.find(".amount input").unchecked_into();
         assert_eq!(field.value(), present);
         field.set_value(typed);
@@ -73,7 +81,9 @@ async fn the_usual_acts_are_icons_and_each_has_its_cure() {
     act("Cut off").await;
     page.click(".sides [type=submit]").await;
     act("Reconnect").await;
-    act("Time out now").await;
+    open_whole_menu(&page).await;
+    page.button(".menu", "Time out now").click();
+    settle().await;
     let one = NodeId(0);
     let others = (1..6).map(NodeId).collect();
     let inputs = page.inputs();

@@ -13,6 +13,13 @@ pub fn region() -> Html {
     html! { <div id="announcer" class="unseen" aria-live="polite" /> }
 }
 
+/// Removes what has been announced.
+pub fn clear() {
+    if let Some(region) = find("#announcer") {
+        region.set_text_content(None);
+    }
+}
+
 pub fn announce(text: &str) {
     let add = || {
         let region = find("#announcer").filter(|_| !text.is_empty())?;

@@ -231,7 +231,7 @@ export default {
       await page.getByRole('button', { name: 'Crash', exact: true }).or(page.getByRole('menuitem', { name: 'Crash', exact: true })).first().click();
     }
     await lesson.onward();
-    await page.getByText('A fault keeps the story from continuing.').waitFor();
+    await page.locator('main').getByText('A fault keeps the story from continuing.').waitFor();
     await page.getByRole('button', { name: 'Repair it and go on' }).click();
     await page.locator('.node--down').first().waitFor({ state: 'detached' });
     await lesson.skipTo('.story__step:not([data-story=crash])');

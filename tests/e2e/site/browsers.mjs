@@ -13,7 +13,7 @@ async function asksOnSolving(lesson) {
   await lesson.unasked();
   await lesson.menu((await lesson.toLeader()).id, 'Crash');
   await lesson.toLeader();
-  await lesson.page.getByText('Task solved:').waitFor();
+  await lesson.page.locator('main').getByText('Task solved:').waitFor();
   return lesson.page.evaluate(() => 'hasAsked' in globalThis);
 }
 

@@ -142,8 +142,9 @@ export default {
     await lesson.page.addInitScript(holdMenus);
     await lesson.page.reload();
     await lesson.page.waitForSelector(APP);
-    for (let press = 0; press < 9 && !(await lesson.page.getByText('cannot continue').count()); press++) await lesson.onward();
-    assert.equal(await lesson.page.getByText('cannot continue').count(), 1);
+    const stuck = lesson.page.locator('main').getByText('cannot continue');
+    for (let press = 0; press < 9 && !(await stuck.count()); press++) await lesson.onward();
+    assert.equal(await stuck.count(), 1);
     await release(lesson.page);
     await lesson.button('Repair it and go on').waitFor();
   },

@@ -74,6 +74,6 @@ export async function solve(lesson) {
   await lesson.menu(leader.id, 'Crash');
   await lesson.play();
   await lesson.page.evaluate(() => globalThis.fastForward(() => document.body.textContent.includes('Task solved:'), 60_000));
-  await lesson.page.getByText(/Task solved:/).first().waitFor();
+  await lesson.page.locator('main').getByText('Task solved:').first().waitFor();
   await lesson.pause();
 }
