@@ -27,6 +27,7 @@ tables! {
     on_next: "{0} the next message", "{0}下一条消息";
 
     // A partition
+    partition_panel: "Partition the network", "划分网络";
     choose_side: "Nothing is cut yet. Press the nodes of one side, or draw round them.", "尚未切断。请按下一侧的节点，或把它们圈起来。";
     chosen_side: "The side to cut off", "要隔离的一侧";
     spare_clients: "Clients reach both sides", "客户端可达两侧";

@@ -82,7 +82,7 @@ pub fn turns(hash: u64) -> f64 {
 }
 
 /// The angle of the one point of a node.
-fn point(config: &Ch, id: NodeId) -> f64 {
+pub fn point(config: &Ch, id: NodeId) -> f64 {
     let ring = ring_of(config, &[id]);
     ring.points().next().map_or(0.0, |point| turns(point.at))
 }

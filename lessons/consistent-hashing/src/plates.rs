@@ -222,6 +222,12 @@ fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &m
     facts.timer(timer_arc(slot, &Timer::Fetch));
     facts.show(keys(config, slot, lang).on_disk());
     if is_idea(config) {
+        // The plate has one row, so its point is for those who hear it, or read the table of nodes.
+        if ring_now(world).is_some_and(|ring| ring.contains(id)) {
+            let percent = (idea::point(config, id) * 100.0) as u32;
+            let place = say!(lang, "{percent}% round the ring", "环的 {percent}% 处");
+            facts.show(Fact::words("point", lang.pick("point at", "点位于"), place));
+        }
         return;
     }
     let node = slot.node.as_ref();

@@ -250,6 +250,17 @@ export default {
     assert.deepEqual(lost, []);
   },
 
+  async 'the focus stays on the stage when its message is dropped'(visits) {
+    const { page } = await visits.visit({ ...AT_START, path: '#/lesson/retry?card=lost-reply' });
+    await page.locator('.pin').first().waitFor();
+    const message = page.locator('.messages [data-pick]').first();
+    while ((await message.count()) === 0) await page.keyboard.press('ArrowLeft');
+    await message.press('Enter');
+    await page.locator('.menu').getByRole('button', { name: 'Drop' }).press('Enter');
+    await page.locator('.menu').waitFor({ state: 'detached' });
+    await page.locator('.lesson__stage:focus-within').waitFor();
+  },
+
   'the focus goes past the bar, round a menu, and into dialogs and panels, which give it back': tagged(['brief'], async (visits) => {
     const lesson = await visits.visit();
     await skipsBar(lesson);

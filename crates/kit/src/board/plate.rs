@@ -90,9 +90,10 @@ const NAMED_DOT_MIN: f64 = 28.0;
 pub fn screen_reader_text(node: &SceneNode, plate: &Plate, lang: Lang) -> String {
     let mut words = format!("{} {}", plate.kind.noun, node.words);
     for fact in &plate.facts {
-        let line = fact.line();
+        let value = fact.value_in_words();
+        let line = [fact.label, &value].join(" ");
         // Skips facts that have no text, or that the node's own description already contains.
-        if line != fact.label && !words.contains(line.trim()) {
+        if !value.is_empty() && !words.contains(line.trim()) {
             words = words + lang.pick(", ", "，") + line.trim();
         }
     }

@@ -56,11 +56,13 @@ impl QuestionView<'_> {
                     <h2 class="practice__title" tabindex="-1" aria-describedby="practice-count">
                         <span>{ question.identity() }</span>{ " " }{ &question.prompt.situation }
                     </h2>
+                    // A listener needs the question before what is given.
+                    <p class="unseen">{ question.task() }</p>
                 </div>
                 <section class="practice__picture" aria-label={strings.picture} tabindex="0">{ markup(main) }</section>
                 { markup(history) }
                 <div class="practice__ask">
-                    <p id="practice-task">{ question.task() }</p>
+                    <p id="practice-task" aria-hidden="true">{ question.task() }</p>
                     <div class={classes!("practice__options", are_short.then_some("practice__options--short"))} role="group" aria-labelledby="practice-task"
                         tabindex={self.tab.is_presenting.then_some("-1")}>
                         { for options.iter().enumerate().map(|(index, option)| self.option(index, option)) }

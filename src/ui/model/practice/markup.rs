@@ -2,7 +2,7 @@
 //!
 //! A [`Field`] is a labelled row of values. In class names, a *party* is the box of a node.
 
-use crate::i18n::Lang;
+use crate::i18n::{Lang, say};
 use crate::scene::{Fact, Piece};
 use crate::session::RunReader;
 use crate::sim::{NodeId, Power};
@@ -26,24 +26,43 @@ pub fn text(tag: &str, class: &str, words: &str) -> String {
     if words.is_empty() { String::new() } else { element(tag, class, &html_escape::encode_text(words)) + " " }
 }
 
-fn value(field: &Field, index: usize, deciding: Deciding) -> String {
+/// A value with its caption as one phrase, since a listener cannot see which number stands above which value.
+fn spoken(Value { words, caption, .. }: &Value, lang: Lang) -> String {
+    let is_number = |text: &str| text.parse::<u32>().is_ok();
+    match words.split_at_checked(1).filter(|(_, number)| is_number(number)) {
+        _ if !is_number(caption) => say!(lang, "{caption}: {words}.", "{caption}：{words}。"),
+        Some(("t", term)) => say!(lang, "index {caption}, term {term}.", "索引 {caption}，任期 {term}。"),
+        Some(("e", epoch)) => say!(lang, "offset {caption}, epoch {epoch}.", "偏移量 {caption}，纪元 {epoch}。"),
+        _ => say!(lang, "{words} at {caption}.", "{words} 位于 {caption}。"),
+    }
+}
+
+fn value(field: &Field, index: usize, deciding: Deciding, lang: Lang) -> String {
     let Value { words, tint, caption, .. } = &field.values[index];
     let class = tint.map(|tint| format!("chip tint-{}", tint.0)).unwrap_or_default();
     let decides = deciding.iter().any(|(id, only)| *id == field.id && only.is_none_or(|it| it == index));
-    element(if decides { "mark" } else { "span" }, "datum", &(text("small", "", caption) + &text("b", &class, words)))
+    let (tag, shown) = (if decides { "mark" } else { "span" }, text("small", "", caption) + &text("b", &class, words));
+    match caption.is_empty() {
+        true => element(tag, "datum", &shown),
+        false => {
+            let spoken = text("span", "unseen", &spoken(&field.values[index], lang));
+            format!("<{tag} class=\"datum\" aria-hidden=\"true\">{shown}</{tag}>{spoken}")
+        }
+    }
 }
 
-fn values(field: &Field, deciding: Deciding) -> String {
-    (0..field.values.len()).map(|index| value(field, index, deciding)).collect()
+fn values(field: &Field, deciding: Deciding, lang: Lang) -> String {
+    (0..field.values.len()).map(|index| value(field, index, deciding, lang)).collect()
 }
 
-pub fn fields(fields: &[Field], deciding: Deciding) -> String {
-    let row = |it: &Field| format!("<dt>{}</dt><dd>{}</dd>", html_escape::encode_text(&it.label), values(it, deciding));
+pub fn fields(fields: &[Field], deciding: Deciding, lang: Lang) -> String {
+    let row =
+        |it: &Field| format!("<dt>{}</dt><dd>{}</dd>", html_escape::encode_text(&it.label), values(it, deciding, lang));
     element("dl", "data", &String::from_iter(fields.iter().map(row)))
 }
 
 /// A table with a row for each field. A value may span several columns, and short rows are padded.
-pub fn table(headings: &[String], rows: &[Field], deciding: Deciding) -> String {
+pub fn table(headings: &[String], rows: &[Field], deciding: Deciding, lang: Lang) -> String {
     let heading = |scope: &str, words: &str| match words {
         "" => "<td></td>".to_owned(),
         _ => format!("<th scope=\"{scope}\">{}</th>", html_escape::encode_text(words)),
@@ -52,7 +71,7 @@ pub fn table(headings: &[String], rows: &[Field], deciding: Deciding) -> String 
     let width_max = rows.iter().map(width).max().unwrap_or(0);
     let row = |field: &Field| {
         let cell = |(index, it): (usize, &Value)| {
-            format!("<td colspan=\"{}\">{}</td>", it.columns, value(field, index, deciding))
+            format!("<td colspan=\"{}\">{}</td>", it.columns, value(field, index, deciding, lang))
         };
         let cells = String::from_iter(field.values.iter().enumerate().map(cell));
         element("tr", "", &(heading("row", &field.label) + &cells + &"<td></td>".repeat(width_max - width(field))))
@@ -98,7 +117,8 @@ pub fn revealed_node(reader: RunReader, node: NodeId, field: Option<Field>, lang
     let facts = plate.facts.iter().filter(|it| it.durable || !is_down).filter_map(fact).take(FACTS_MAX);
     let heading = node_heading(reader, node, outage(power, lang).unwrap_or(&role));
     let class = if is_down { "party party--revealed party--down" } else { "party party--revealed" };
-    let row = |field: Field| element("p", "party__fact", &(text("span", "", &field.label) + &values(&field, &[])));
+    let row =
+        |field: Field| element("p", "party__fact", &(text("span", "", &field.label) + &values(&field, &[], lang)));
     element("div", class, &(heading + &field.map_or_else(|| facts.collect(), row)))
 }
 
@@ -115,4 +135,22 @@ fn fact(fact: &Fact) -> Option<String> {
         _ => String::new(),
     }));
     (!values.is_empty()).then(|| element("p", "party__fact", &(text("span", "", fact.label) + &values)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_value_is_spoken_with_its_label() {
+        for (words, caption, expected) in [
+            ("t2", "1", "index 1, term 2."),
+            ("e3", "4", "offset 4, epoch 3."),
+            ("k6", "19", "k6 at 19."),
+            ("5", "S2", "S2: 5."),
+            ("提交", "7", "提交 at 7."),
+        ] {
+            assert_eq!(spoken(&Value::words(words).captioned(caption), Lang::En), expected);
+        }
+    }
 }

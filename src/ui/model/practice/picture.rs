@@ -38,26 +38,31 @@ impl Picture {
         let Question { prompt, moment, lang, .. } = question;
         // The values that decide the answer are outlined only afterwards.
         let deciding: Deciding = if is_answered { &question.explanation.deciding } else { &[] };
-        let (form, event) = (question.kind().form, fields(&prompt.event, deciding));
+        let (form, event) = (question.kind().form, fields(&prompt.event, deciding, *lang));
         let Some(perspective) =
             Perspective::of(&*question.run, question.marked.me, *lang).filter(|_| form != Form::WorkOut)
         else {
             // A calculation shows only its given values.
-            let values = element("div", "whole__values", &(table(&prompt.headings, &prompt.state, deciding) + &event));
+            let values =
+                element("div", "whole__values", &(table(&prompt.headings, &prompt.state, deciding, *lang) + &event));
             let main = element("div", "whole", &(ring(&prompt.ring) + &values));
             return Self { main, ..Self::default() };
         };
         let twins = is_answered.then(|| twins::both_runs(question, &perspective)).flatten();
         // Reveal the other nodes' state, unless twins are shown, which make the point that it could be either.
         let revealed = (is_answered && twins.is_none()).then(|| question.practice.replay(moment.link)).flatten();
-        let mut state = fields(&prompt.state, deciding);
+        let mut state = fields(&prompt.state, deciding, *lang);
         if let Some(run) = revealed.as_ref().filter(|_| form == Form::Do) {
             let mut changed = run.state_after(moment.kind, moment.variation, *lang).unwrap_or_default();
             changed.retain(|field| !prompt.state.contains(field));
             let [before, now] = lang
                 .pick(["Before this step", "Now"], ["这一步之前", "现在"])
                 .map(|when| text("p", "party__when", when));
-            state = if changed.is_empty() { before + &state } else { before + &state + &now + &fields(&changed, &[]) };
+            state = if changed.is_empty() {
+                before + &state
+            } else {
+                before + &state + &now + &fields(&changed, &[], *lang)
+            };
         }
         let own = own_node(perspective.reader, perspective.me, &prompt.role, &state, *lang);
         let draw_node = |id| match &revealed {
@@ -111,7 +116,7 @@ impl Picture {
             ));
         }
         let role = outage(perspective.reader.power(me), lang).unwrap_or(&state.role);
-        let own = own_node(perspective.reader, me, role, &fields(&rows, &[]), lang);
+        let own = own_node(perspective.reader, me, role, &fields(&rows, &[], lang), lang);
         let latest = perspective
             .events
             .first()

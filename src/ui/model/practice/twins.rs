@@ -32,7 +32,7 @@ pub fn both_runs(question: &Question, perspective: &Perspective) -> Option<Strin
     let nodes = Vec::from_iter(
         perspective.others.iter().copied().filter(|id| perspective.others.len() == 1 || differs(id)).take(NODES_MAX),
     );
-    let state = fields(&question.prompt.state, &question.explanation.deciding);
+    let state = fields(&question.prompt.state, &question.explanation.deciding, lang);
     let own = own_node(perspective.reader, perspective.me, &question.prompt.role, &state, lang);
     let draw_run = |run: &Question, title: &str, differences: String| {
         let heading = element("h3", "", &(text("span", "", title) + &text("b", "", &run.marked.truth)));

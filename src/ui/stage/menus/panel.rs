@@ -14,6 +14,9 @@ use yew::prelude::*;
 #[allow(missing_docs)]
 pub struct Props {
     pub title: AttrValue,
+    /// The panel's name for a screen reader, where the title is an instruction.
+    #[prop_or_default]
+    pub name: Option<AttrValue>,
     /// The panel's content.
     pub children: Html,
     /// True if the panel applies to all links, which are then highlighted while it is open.
@@ -58,9 +61,9 @@ pub fn Panel(props: &Props) -> Html {
     let close = props.on_close.reform(|_: MouseEvent| ());
     let class = classes!("aside", props.links.then_some("aside--links"), props.low.then_some("aside--low"));
     html! {
-        <dialog ref={panel} open=true {class} aria-labelledby="aside-title">
+        <dialog ref={panel} open=true {class} aria-label={props.name.as_ref().unwrap_or(&props.title)}>
             <header class="dialog__head">
-                <h2 id="aside-title">{ &props.title }</h2>
+                <h2>{ &props.title }</h2>
                 <button type="button" class="btn btn--quiet btn--icon" aria-label={strings.more().close} onclick={close}>
                     { icon(Sign::Close) }
                 </button>

@@ -50,7 +50,7 @@ pub(in crate::ui) fn partition_panel(context: &MenuContext, draft: &PartitionDra
         inputs.clone()
     });
     html! {
-        <Panel low=true title={strings.choose_side} on_close={&context.on_close}>
+        <Panel low=true name={strings.partition_panel} title={strings.choose_side} on_close={&context.on_close}>
             <form class="sides" data-role="sides" onsubmit={submit}>
                 <div class="sides__nodes" role="group" aria-label={strings.chosen_side}>{ for nodes.iter().map(node) }</div>
                 <div class="sides__options">

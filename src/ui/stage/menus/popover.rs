@@ -107,7 +107,7 @@ fn use_opened(node: NodeRef, pick: Pick) {
         }
         let pick = *pick;
         move || {
-            // The stage may have been re-rendered since; if the opener is gone, focus falls back to the page.
+            // The stage may have been re-rendered since. If the opener is gone, `static/focus.js` finds a place.
             if let Some(opener) = element_of(pick) {
                 focus(&opener);
             }
