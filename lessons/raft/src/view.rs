@@ -107,7 +107,8 @@ impl Picture for RaftLesson {
 }
 
 /// The last cells of a log, each in the colour of its term, and the number of cells hidden before them. A snapshot
-/// takes the first cell, so it is the first to be hidden.
+/// takes the first cell, so it is the first to be hidden. The plate shows the current term, so only an entry of an
+/// earlier term names its own.
 fn strip(disk: &Disk, commit_index: Index) -> (Vec<Cell>, u32) {
     let snapshot = disk.log.snapshot().map(|snapshot| Cell {
         label: format!("≤{}", snapshot.last_index),
@@ -115,7 +116,10 @@ fn strip(disk: &Disk, commit_index: Index) -> (Vec<Cell>, u32) {
         solid: true,
     });
     let cell = |(index, entry): (u64, &Entry)| Cell {
-        label: logs::value(entry),
+        label: match entry.term == disk.current_term {
+            true => logs::value(entry),
+            false => format!("{} t{}", logs::value(entry), entry.term),
+        },
         tint: term_tint(entry.term),
         solid: index <= commit_index,
     };

@@ -130,7 +130,7 @@ pub(in crate::ui) fn is_touch() -> bool {
 
 /// Whether the style sheets lay the page out for a phone.
 pub(in crate::ui) fn is_phone() -> bool {
-    is_medium("(max-width: 900px)")
+    is_medium("(max-width: 56.25em)")
 }
 
 /// Whether a CSS media query matches.

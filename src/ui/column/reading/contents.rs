@@ -66,7 +66,7 @@ pub fn Contents(props: &Props) -> Html {
     });
     html! {
         <nav class="reader__contents" aria-label={strings.contents}>
-            <details open={is_medium("(min-width: 1200px)")}><summary>{ strings.contents }</summary><ol>{ for entries }</ol></details>
+            <details open={is_medium("(min-width: 75em)")}><summary>{ strings.contents }</summary><ol>{ for entries }</ol></details>
             <button type="button" class="btn" disabled={!props.can_print} onclick={|_| print()}>{ strings.print }</button>
         </nav>
     }
