@@ -83,6 +83,9 @@ export default {
     assert.equal(await honest.page.locator('.solutions').count(), 0);
     await honest.tab('Tasks').click();
     await honest.page.getByRole('link', { name: 'My homework' }).click();
+    await honest.page.getByRole('link', { name: 'The course' }).click();
+    await honest.page.getByRole('link', { name: 'Go to handing in' }).waitFor();
+    await honest.page.getByRole('link', { name: 'My work' }).click();
     await honest.page.getByLabel('Your name').fill('张三');
     const file = await saved(honest.page, 'export');
     await honest.page.locator('[data-role=hand-in-all]').click();

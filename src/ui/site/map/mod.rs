@@ -14,6 +14,7 @@ use crate::session::Stage;
 use crate::strings::values;
 use crate::strings::{HomeStrings, Strings};
 use crate::ui::browser::deferred::Deferred;
+use crate::ui::browser::enrolment;
 use crate::ui::browser::site_url;
 use crate::ui::browser::storage;
 use crate::ui::model::paths::PATHS;
@@ -137,9 +138,11 @@ pub fn page_links(strings: &Strings) -> Html {
         ("#/broken", strings.bar_lab),
         ("#/teach", strings.bar_teach),
     ];
-    let work = (has_solved() || has_course()).then_some(("#/tasks", strings.bar_work));
-    let link = |(address, name): (&'static str, &'static str)| {
-        html! { <a class="btn btn--quiet" href={address}>{ name }</a> }
+    // A course with its own seeds keeps its solved tasks apart from all others.
+    let homework = enrolment::course().map_or("#/tasks".to_owned(), |course| ["#/tasks?", &course].concat());
+    let work = (has_solved() || has_course()).then_some((&*homework, strings.bar_work));
+    let link = |(address, name): (&str, &'static str)| {
+        html! { <a class="btn btn--quiet" href={address.to_owned()}>{ name }</a> }
     };
     html! { <>{ for entries.into_iter().chain(work).map(link) }</> }
 }
