@@ -117,7 +117,7 @@ impl<'a> Paper<'a> {
             say!(*lang, "Points: {points} for each question, {total} in all", "每题 {points} 分，共 {total} 分")
         });
         let date = Some(date.trim()).filter(|it| !it.is_empty()).map(|it| format!("<bdi>{}</bdi>", encode_text(it)));
-        let facts = kit::joined(date.into_iter().chain(points), " · ");
+        let facts = Vec::from_iter(date.into_iter().chain(points)).join(" · ");
         if facts.is_empty() { facts } else { format!("<p>{facts}</p>") }
     }
 

@@ -190,6 +190,7 @@ fn the_head_has_the_teachers_texts_as_text_and_they_change_no_answer_or_code() {
     {
         assert_eq!(paper.matches(text).count(), 2, "{text}");
     }
+    assert!(!print(&stored(), &catalog, Part::Questions).contains("<p>–"), "without a date, there is no line for it");
     let mut new = Exam::new(Lang::En);
     [&mut new, &mut exam].into_iter().for_each(|it| it.set_lang(Lang::Zh));
     assert_eq!((new, exam.instructions), (Exam::new(Lang::Zh), reopened.instructions));

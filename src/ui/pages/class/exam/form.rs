@@ -28,7 +28,7 @@ fn numbers(range: core::ops::RangeInclusive<usize>) -> Vec<String> {
 impl ExamEditor {
     pub(super) fn form(&self, ctx: &Context<Self>) -> Html {
         let (lang, exam, edit) = (ctx.props().lang, &self.exam, ctx.link().callback(Message::Edit));
-        let points = [lang.pick("Not shown", "不标注").to_owned()].into_iter().chain(numbers(1..=POINTS_MAX)).collect();
+        let points = [lang.pick("Hidden", "不标注").to_owned()].into_iter().chain(numbers(1..=POINTS_MAX)).collect();
         let languages = Lang::ALL.map(|it| Strings::of(it).language_name.to_owned()).into();
         let group = |has_practice: bool, legend: &'static str| {
             let abouts =
