@@ -137,6 +137,8 @@ export default {
       await page.locator('#tab-tasks').click();
       await page.locator('#panel-tasks .task .prose').first().waitFor();
     }
+    await page.goto(`${visits.address}#/challenges/raft/break-vote`);
+    await page.locator('.challenge .nodes .node').first().waitFor();
     await page.goto(`${visits.address}#/teach`);
     await page.locator('[data-page=teach] [data-role=offline]').getByText('Everything is saved').waitFor();
     await context.setOffline(false);
