@@ -37,6 +37,8 @@ export default {
     for (let press = 0; press < 4; press++) await tap(page.locator(FORWARD));
     await heading(page, 'You broke it');
     assert.match(await page.innerText('.challenge__score'), /in 2 moves\. The best known is 2\./);
+    await visit.skip(2_000);
+    assert.match(await page.textContent('#announcer'), /Solved: One payment is charged twice/);
     assert.deepEqual(await findings(page), []);
 
     await tap(visit.button('Try my moves on the fix'));

@@ -11,7 +11,14 @@ use crate::ui::model::challenge::{System, in_lang, list};
 use crate::ui::model::route::{CHALLENGES, LessonRoute, challenge_hash};
 use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::icons::{Sign, icon};
+use crate::ui::widgets::live_region::Live;
 use yew::prelude::*;
+
+/// Announces how it ended, after the last event. The heading gets the focus too, but Orca often misses that, since
+/// the focused button is removed at the same time.
+fn announcement(text: String) -> Html {
+    html! { <Live {text} waits=true /> }
+}
 
 impl Controller {
     /// The text and the buttons.
@@ -69,12 +76,14 @@ impl Controller {
             (_, None) => (lang.pick("Solved", "已完成"), lang.pick("Is there a fix? ", "能修复吗？")),
         };
         let (goal, moves) = (in_lang(challenge.goal, lang), move_count(self.attempt.move_count(), lang));
+        let best = challenge.best_moves;
+        let score =
+            say!(lang, "{goal}, in {moves}. The best known is {best}.", "{goal}，用了 {moves}。已知最少 {best} 次。");
         html! {
             <>
                 <h1 tabindex="-1" class="challenge__won">{ icon(Sign::Holds) }{ heading }</h1>
-                <p class="challenge__score">
-                    { say!(lang, "{goal}, in {moves}. The best known is {}.", "{goal}，用了 {moves}。已知最少 {} 次。", challenge.best_moves) }
-                </p>
+                <p class="challenge__score">{ &score }</p>
+                { announcement(say!(lang, "Solved: {score}", "已完成：{score}")) }
                 { self.warning(ctx) }
                 <p>{ in_lang(challenge.flaw, lang) }</p>
                 <p><b>{ question }</b>{ in_lang(challenge.remedy, lang) }</p>
@@ -88,6 +97,8 @@ impl Controller {
             let result = in_lang(fix.results[usize::from(!is_broken)], lang);
             html! { <p data-good={(!is_broken).to_string()}>{ in_lang(name, lang) }{ " " }<strong>{ result }</strong></p> }
         };
+        let account = replay.sentences(lang).join(lang.pick(" ", ""));
+        let (name, result) = (in_lang(fix.names[1], lang), in_lang(fix.results[usize::from(!replay.is_broken)], lang));
         html! {
             <>
                 <h1 tabindex="-1">
@@ -95,7 +106,8 @@ impl Controller {
                 </h1>
                 <div class="challenge__sides">{ side(fix.names[0], true) }{ side(fix.names[1], replay.is_broken) }</div>
                 <p>
-                    { replay.sentences(lang).join(lang.pick(" ", "")) }{ " " }
+                    { &account }{ " " }
+                    { announcement(say!(lang, "{name}: {result}. {account}", "{name}：{result}。{account}")) }
                     { button("back", "btn btn--link", lang.pick("Back to the flaw", "回看缺陷").into(), Some(ctx.link().callback(|_| Msg::LeaveReplay))) }
                 </p>
             </>
@@ -104,10 +116,16 @@ impl Controller {
 
     fn fix_broken(&self, lang: Lang) -> Html {
         let (goal, moves) = (in_lang(self.attempt.challenge.goal, lang), move_count(self.attempt.move_count(), lang));
+        let score = say!(
+            lang,
+            "{goal}, in {moves}. This fix has limits, which the lesson explains.",
+            "{goal}，用了 {moves}。这个修复办法有它的局限，这一课里有讲解。"
+        );
         html! {
             <>
                 <h1 tabindex="-1" class="challenge__won">{ icon(Sign::Holds) }{ lang.pick("You beat the fix too", "你连修复后的系统也弄坏了") }</h1>
-                <p>{ say!(lang, "{goal}, in {moves}. This fix has limits, which the lesson explains.", "{goal}，用了 {moves}。这个修复办法有它的局限，这一课里有讲解。") }</p>
+                <p>{ &score }</p>
+                { announcement(score.clone()) }
             </>
         }
     }
