@@ -22,7 +22,7 @@ Tasks:
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly
   sweep                       test every lesson, assignment and page in full, with more seeds, and play a new lesson
-        [--only PART]         one of lessons, workshop, new-lesson and pages
+        [--only PART]         one of lessons, workshop, new-lesson, pages and screen-reader (Linux only)
   bench                       measure the engine, seeking and scenes in the browser
   picture                     record the README's animation and the manual's screenshots from dist/
   new-lesson NAME             write a small whole lesson to start from, and list it
@@ -184,7 +184,7 @@ fn serve(options: &mut Options) -> Result<Task, String> {
 }
 
 /// The parts of `sweep`, in order.
-pub const SWEEPS: [&str; 4] = ["lessons", "workshop", "new-lesson", "pages"];
+pub const SWEEPS: [&str; 5] = ["lessons", "workshop", "new-lesson", "pages", "screen-reader"];
 
 fn sweep(options: &mut Options) -> Result<Task, String> {
     let mut only = None;

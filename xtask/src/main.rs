@@ -69,8 +69,9 @@ fn carry_out(task: &Task) -> ExitCode {
         Task::Workshop => setup::ready(&tree, &[setup::Need::Workshop]),
         Task::Sweep { only } => args::SWEEPS
             .into_iter()
-            .zip([test::sweep, workshop::sweep, lesson::sweep, test::sweep_pages])
-            .filter(|(part, _)| only.is_none_or(|only| only == *part))
+            .zip([test::sweep, workshop::sweep, lesson::sweep, test::sweep_pages, test::sweep_screen_reader])
+            // The screen reader takes over a user's speech, and exists only on Linux, so it must be asked for.
+            .filter(|(part, _)| only.map_or(*part != "screen-reader", |only| only == *part))
             .try_for_each(|(_, sweep)| sweep(&tree)),
         Task::Bench => test::bench(&tree),
         Task::Picture => bundle::picture(&tree),

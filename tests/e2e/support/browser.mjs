@@ -24,10 +24,12 @@ const UNUSED_FEATURES = [
   'HttpsUpgrades', 'MediaRouter', 'OptimizationHints', 'PaintHolding', 'RenderDocument', 'ThirdPartyStoragePartitioning', 'Translate',
 ];
 
-export function launch() {
+export function launch({ args = [], ...options } = {}) {
   return chromium.launch({
-    executablePath: program('CHROME', NAMES),
+    executablePath: options.executablePath ?? program('CHROME', NAMES),
+    ...options,
     args: [
+      ...args,
       // A container's root can not have Chromium's sandbox; it opens only this site here.
       '--no-sandbox',
       '--disable-gpu',
@@ -40,6 +42,11 @@ export function launch() {
       `--disable-features=${UNUSED_FEATURES}`,
     ],
   });
+}
+
+/** A browser with a window, which a screen reader can read. `CHROME` may name one that has none. */
+export function launchOnDesktop(env) {
+  return launch({ executablePath: program('DESKTOP_CHROME', NAMES), headless: false, env, args: ['--force-renderer-accessibility'] });
 }
 
 /** The system's own Firefox, driven over WebDriver BiDi. */

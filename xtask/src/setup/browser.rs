@@ -207,6 +207,17 @@ pub fn webkit(tree: &Tree) -> Result<(), String> {
     install("webkit2gtk-driver").or_else(|_| install("webkitgtk-webdriver"))
 }
 
+/// Installs the screen reader Orca, and the least desktop that it needs.
+pub fn orca(tree: &Tree) -> Result<(), String> {
+    if apt::distribution(tree) == Distribution::Other {
+        return Err("the screen reader's tests need Orca, which set-up installs only on Debian and Ubuntu".to_owned());
+    }
+    let speech = ["orca", "at-spi2-core", "speech-dispatcher", "speech-dispatcher-espeak-ng"];
+    let desktop = ["xvfb", "xdotool", "dbus-x11", "openbox", "libglib2.0-bin", "gsettings-desktop-schemas"];
+    let keyboard = ["x11-xkb-utils", "x11-xserver-utils", "xkb-data"];
+    apt::install(tree, "Orca", "the tests listen to a real screen reader", &[&speech[..], &desktop, &keyboard].concat())
+}
+
 fn has_webkit(tree: &Tree) -> bool {
     let programs = ["WebKitWebDriver", "Xvfb"];
     programs.iter().all(|name| tree.which(name).is_some())

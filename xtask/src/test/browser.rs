@@ -88,6 +88,14 @@ pub fn sweep(tree: &Tree) -> Result<(), String> {
     run::stream(node().arg(WEBKIT_TESTS))
 }
 
+/// Builds the site, and checks what Orca says in it.
+pub fn sweep_screen_reader(tree: &Tree) -> Result<(), String> {
+    browser::orca(tree)?;
+    setup::ready(tree, setup::TO_BUILD)?;
+    bundle::build(tree, None)?;
+    run::stream(node(tree, &tree.path("dist"), &Turn::Everything).arg("tests/e2e/screen-reader.mjs"))
+}
+
 pub fn webkit(tree: &Tree, scope: &Scope) -> StageResult {
     let outcome = on_dist(tree, WEBKIT_TESTS, &scope.turn);
     match browser::can_have_webkit(tree) {

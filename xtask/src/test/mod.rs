@@ -19,7 +19,7 @@ use crate::setup::{self, Need};
 use crate::tree::Tree;
 use crate::{bundle, run};
 use beside::Background;
-pub use browser::{bench, run_wasm, sweep as sweep_pages};
+pub use browser::{bench, run_wasm, sweep as sweep_pages, sweep_screen_reader};
 pub use native::sweep;
 use processor::Meter;
 use report::{Report, StageResult};
