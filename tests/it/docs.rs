@@ -1,7 +1,9 @@
-//! The manual's reference of commands and its table of limits agree with the program.
+//! The manual's reference of commands and its tables of limits and lessons agree with the program.
 
 use crate::common::cli::{program, run_with_stdin, text};
 use netsplit::homework::intake::{DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX, UNPACKED_BYTES_MAX};
+use netsplit::i18n::Lang;
+use netsplit::lessons;
 use netsplit::session::words::TEXT_BYTES_MAX;
 use netsplit::session::{BRANCHES_MAX, LINK_CHARS_MAX, STEPS_MAX};
 use netsplit::sim::IN_FLIGHT_MAX;
@@ -14,10 +16,19 @@ fn help(arguments: &[&str]) -> String {
     lines.map(|line| line.trim_end().replace("netsplit.exe", "netsplit") + "\n").collect()
 }
 
+/// Compares the generated end of a page with `expected`, or writes it if `NETSPLIT_WRITE` is set.
+fn assert_generated(path: &str, expected: &str) {
+    const MARK: &str = "<!-- The rest is written by `NETSPLIT_WRITE=1 cargo test --test it docs::`. -->\n";
+    let page = fs::read_to_string(path).expect("the page is there");
+    let (written, generated) = page.split_once(MARK).expect("the page has its mark");
+    if std::env::var_os("NETSPLIT_WRITE").is_some() {
+        return fs::write(path, [written, MARK, expected].concat()).expect("it can be written");
+    }
+    assert_eq!(generated, expected, "{path}: {MARK}");
+}
+
 #[test]
 fn the_reference_of_commands_is_their_help() {
-    const PAGE: &str = "docs/command-reference.md";
-    const MARK: &str = "<!-- The rest is written by `NETSPLIT_WRITE=1 cargo test --test it docs::`. -->\n";
     let overview = help(&["--help"]);
     let listed = overview.lines().skip_while(|line| *line != "Commands:").skip(1);
     let listed = listed.take_while(|line| !line.is_empty());
@@ -27,12 +38,29 @@ fn the_reference_of_commands_is_their_help() {
     let section = |command| format!("\n## {command}\n\n```\n{}```\n", help(&[command, "--help"]));
     let reference: String = commands.map(section).collect();
     assert!(reference.contains("## serve"), "{overview}");
-    let page = fs::read_to_string(PAGE).expect("the page is there");
-    let (written, generated) = page.split_once(MARK).expect("the page has its mark");
-    if std::env::var_os("NETSPLIT_WRITE").is_some() {
-        return fs::write(PAGE, [written, MARK, &reference].concat()).expect("it can be written");
+    assert_generated("docs/command-reference.md", &reference);
+}
+
+#[test]
+fn the_guide_for_learners_lists_what_each_lesson_has() {
+    // This file has a solved run of each challenge, in their order.
+    let challenges = include_str!("../../src/ui/model/challenge/tests/links.txt");
+    for (path, lang, head) in [
+        ("docs/learning.md", Lang::En, "| lesson | stories | tasks | practice | challenges |"),
+        ("docs/zh-CN/learning.md", Lang::Zh, "| 课 | 故事 | 任务 | 练习 | 挑战 |"),
+    ] {
+        let row = |entry: &kit::entry::Entry| {
+            let (id, title) = (entry.about.id, entry.about.title.get(lang));
+            let (stories, tasks) = (lessons::stories(id).len(), (entry.tasks)().len());
+            let has_practice = run_with_stdin(program().args(["questions", id]), b"").status.success();
+            let practice = if has_practice { lang.pick("yes", "有") } else { "" };
+            let own = challenges.lines().zip(1..).filter(|(link, _)| link.split('/').nth(2) == Some(id));
+            let numbers = Vec::from_iter(own.map(|(_, number)| format!("#{number}"))).join(lang.pick(", ", "、"));
+            format!("| {title} | {stories} | {tasks} | {practice} | {numbers} |\n")
+        };
+        let rows: String = lessons::all().iter().map(row).collect();
+        assert_generated(path, &format!("\n{head}\n| --- | --- | --- | --- | --- |\n{rows}"));
     }
-    assert_eq!(generated, reference, "{MARK}");
 }
 
 #[test]

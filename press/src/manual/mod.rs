@@ -15,11 +15,13 @@ use std::{env, fs};
 
 const CHINESE: &str = "zh-CN/";
 /// The translated guides, with their labels in the top bar in English and Chinese.
-const GUIDES: [(&str, [&str; 2]); 4] = [
+const GUIDES: [(&str, [&str; 2]); 6] = [
+    ("learning", ["Learning", "学习"]),
     ("teaching", ["Teaching", "教学"]),
     ("grading", ["Grading", "批改"]),
     ("python", ["Python", "Python"]),
     ("hosting", ["Hosting", "发布"]),
+    ("accessibility", ["Accessibility", "无障碍"]),
 ];
 /// The content security policy of the site's other pages, without their inline code.
 const POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; base-uri 'none'";

@@ -46,7 +46,7 @@ pub fn help_dialog(prefs: &Prefs, on_close: &Callback<()>) -> Html {
     let strings = prefs.strings();
     html! {
         <Dialog title={strings.more().help_title} {on_close}>
-            <p>{ manual_link("teaching.html", prefs.lang().pick("Manual for teachers", "教师使用手册"), prefs.lang()) }</p>
+            <p>{ manual_link("learning.html", prefs.lang().pick("Manual", "使用手册"), prefs.lang()) }</p>
             <section>
                 <h3>{ CONTROLS_TITLE.get(prefs.lang()) }</h3>
                 <ul class="places">

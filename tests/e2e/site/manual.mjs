@@ -24,7 +24,7 @@ async function links(page) {
 /** Follows each link on this screen, and checks that its page is in the language `tag`. */
 async function followAll(page, tag, screen) {
   const addresses = await links(page);
-  assert.equal(addresses.size, 7);
+  assert.equal(addresses.size, 8);
   await page.setViewportSize(screen);
   for (const address of addresses) {
     await page.goto(address);

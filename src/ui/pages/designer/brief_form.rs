@@ -241,8 +241,8 @@ fn links(level: Level, draft: &BriefDraft, lang: Lang) -> Html {
     let hash = format!("#/design?{}", brief_query(level, wording));
     let note = match documents().is_full(List::Briefs) {
         false => lang.pick(
-            "When you try it, set it or copy its link, it is saved under “For teachers”, in “My courses”.",
-            "试玩、布置或复制链接时，它会保存到“教师专区”的“我的课程”中。",
+            "When you try it, set it or copy its link, it is saved under “Teach”, in “My courses”.",
+            "试玩、布置或复制链接时，它会保存到“教学”的“我的课程”中。",
         ),
         true => lang.pick(
             "“My courses” has no room for another brief, so keep this link yourself.",
