@@ -130,11 +130,6 @@ pub fn sheet(glossaries: &[(String, Glossary)]) -> Result<String, String> {
         }
     }
     let mut out = String::new();
-    // Pointing at an element on the stage highlights its term in the text.
-    for name in looks.keys() {
-        writeln!(out, "[data-named~={name}] .w-{name} {{ background: var(--accent-soft); }}")
-            .expect("writing to a string cannot fail");
-    }
     for ((part, css), names) in rules.iter().filter(|((_, css), _)| !css.is_empty()) {
         let names = names.join(", ");
         writeln!(out, ".prose :is({names}){part} {{ {css}; }}").expect("writing to a string cannot fail");
@@ -159,10 +154,6 @@ mod tests {
         );
         let paxos = glossary("paxos", "leader | tint-6 | ring | leader | 领导者");
         let expect = "\
-[data-named~=leader] .w-leader { background: var(--accent-soft); }
-[data-named~=note] .w-note { background: var(--accent-soft); }
-[data-named~=term] .w-term { background: var(--accent-soft); }
-[data-named~=vote] .w-vote { background: var(--accent-soft); }
 .prose :is(.w-leader, .w-vote) { color: var(--tint-6-ink); }
 .prose :is(.w-term) { color: inherit; border-bottom: 2px solid var(--tint-2); }
 .prose :is(.w-note) { color: var(--ink); border-bottom: 2px solid currentColor; }

@@ -37,14 +37,13 @@ pub fn App() -> Html {
             settings.set(new);
         })
     };
-    // Announcements in the other language must go before the page's effects announce anything in this one.
-    use_memo(settings.lang, |_| announcer::clear());
     let title = title(&route, *settings);
-    use_effect_with((visit, title.clone()), |(visit, title)| announce(if *visit > 0 { title } else { "" }));
-    use_effect_with((*settings, title), |(settings, title)| {
+    use_effect_with((*settings, title.clone()), |(settings, title)| {
         settings.wear();
+        announcer::set_lang(settings.lang);
         document().set_title(title);
     });
+    use_effect_with((visit, title), |(visit, title)| announce(if *visit > 0 { title } else { "" }));
     let detour = enrolment::detour(&route);
     use_effect_with(detour.clone(), |detour| {
         // The redirect fails only while the page is being left anyway.

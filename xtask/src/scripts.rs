@@ -1,4 +1,4 @@
-//! Minifies the page's script, and shortens the names by which the wasm imports its functions.
+//! Minifies the page's scripts, and shortens the names by which the wasm imports its functions.
 //!
 //! wasm-bindgen gives each import a long name with sixteen random digits, in both files. Those compress badly, and a
 //! first visit waits for both files.
@@ -18,17 +18,10 @@ pub fn put(
     dist: &Path,
     stem: &str,
 ) -> Result<Vec<(String, String)>, String> {
-    let mut terser = tree.npm_tool("terser/bin/terser");
-    terser.arg(script);
-    terser.args(["--module", "--mangle", "--compress", "passes=3"]);
-    let output = terser.output().map_err(|error| format!("terser could not be run: {error}"))?;
-    if !output.status.success() {
-        let message = String::from_utf8_lossy(&output.stderr);
-        return Err(format!("terser could not shorten {}: {message}", script.display()));
-    }
+    let minified = minify(tree, script, &["--module"])?;
     let bytes = fs::read(wasm).map_err(|error| format!("{}: {error}", wasm.display()))?;
     let (bytes, names) = wasm::shortened(&bytes, import_module)?;
-    let script = renamed(&output.stdout, &names);
+    let script = renamed(&minified, &names);
     let script = String::from_utf8_lossy(&script).replace("{integrity}", &integrity(&bytes));
     let mut hashes = Vec::new();
     for (suffix, bytes) in [(".js", script.into_bytes()), ("_bg.wasm", bytes)] {
@@ -37,6 +30,36 @@ pub fn put(
         fs::write(&path, bytes).map_err(|error| format!("{}: {error}", path.display()))?;
     }
     Ok(hashes)
+}
+
+/// Minifies a page's inline scripts, and joins those that follow each other, since each needs a hash in the policy.
+pub fn minify_inline(tree: &Tree, html: &str) -> Result<String, String> {
+    let file = tree.compiled("inline.js");
+    let mut parts = html.split("<script>");
+    let mut page = parts.next().unwrap_or_default().to_owned();
+    let mut joined = String::new();
+    for part in parts {
+        let (code, rest) = part.split_once("</script>").ok_or("a <script> of the page does not end")?;
+        joined += code;
+        if rest == "\n" {
+            joined += "\n;";
+            continue;
+        }
+        fs::write(&file, std::mem::take(&mut joined)).map_err(|error| format!("{}: {error}", file.display()))?;
+        page += &format!("<script>{}</script>{rest}", String::from_utf8_lossy(&minify(tree, &file, &[])?).trim_end());
+    }
+    Ok(page)
+}
+
+fn minify(tree: &Tree, script: &Path, options: &[&str]) -> Result<Vec<u8>, String> {
+    let mut terser = tree.npm_tool("terser/bin/terser");
+    terser.arg(script).args(options).args(["--mangle", "--compress", "passes=3"]);
+    let output = terser.output().map_err(|error| format!("terser could not be run: {error}"))?;
+    if !output.status.success() {
+        let message = String::from_utf8_lossy(&output.stderr);
+        return Err(format!("terser could not shorten {}: {message}", script.display()));
+    }
+    Ok(output.stdout)
 }
 
 /// Replaces each identifier that is in `names` with the short name for its index.

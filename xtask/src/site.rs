@@ -12,6 +12,7 @@ use crate::links::{Links, ROOT};
 use crate::pages;
 use crate::plan;
 use crate::run;
+use crate::scripts;
 use crate::styles;
 use crate::tree::Tree;
 use crate::workshop;
@@ -35,7 +36,7 @@ pub fn build(tree: &Tree, dist: &Path, public_url: Option<&str>) -> Result<Page,
     workshop::put(tree, dist)?;
     let (read, place) = (|source: &str| tree.read(source), |source: &str| placed(tree, dist, source));
     let html = expand_trunk_links(&tree.read("index.html")?, ROOT, &page, read, place)?;
-    let html = styles::join(&html, dist)?;
+    let html = scripts::minify_inline(tree, &styles::join(&html, dist)?)?;
     let lessons: Vec<String> = plan::lessons(&page.chunks).iter().map(|lesson| lesson.replace('_', "-")).collect();
     let links = Links::parse(public_url);
     pages::write(tree, dist, &links, &html, &lessons, &workshop_preloads(&page))?;
@@ -73,10 +74,6 @@ fn expand_trunk_links(
     let mut html = String::new();
     for line in source.lines() {
         let is_trunk_link = line.trim_start().starts_with("<link data-trunk ");
-        // Script comments are only for readers of the source.
-        if line.trim_start().starts_with("//") {
-            continue;
-        }
         if !is_trunk_link {
             html += &line.replace("rel=\"manifest\" href=\"", &format!("rel=\"manifest\" href=\"{public}"));
             html.push('\n');
@@ -93,7 +90,7 @@ fn expand_trunk_links(
         }
         let href = attribute(line, "href").ok_or_else(|| format!("no file is named in {line}"))?;
         if rel == "inline" && href.ends_with(".js") {
-            html += &format!("<script>{}</script>\n", slim(&read(href)?));
+            html += &format!("<script>{}</script>\n", read(href)?);
             continue;
         }
         let name = place(href)?;
@@ -141,7 +138,7 @@ fn startup_html(public: &str, page: &Page) -> String {
         "<link rel=\"modulepreload\" href={script}>\n{FILES}{{\n{}}}</script>\n\
          <script>{}</script>\n<script type=\"module\" src={script}></script>\n",
         lines.join(",\n"),
-        slim(include_str!("../ahead.js"))
+        include_str!("../ahead.js")
     )
 }
 
@@ -227,7 +224,7 @@ mod tests {
     }
 
     fn read(source: &str) -> Result<String, String> {
-        Ok(format!("// Its comment.\nrun('{source}');"))
+        Ok(format!("run('{source}');"))
     }
 
     #[test]
@@ -241,7 +238,7 @@ mod tests {
         assert_eq!(placed, ["static/a.css", "static/i.svg", "static/b.js"]);
         let begins = "<head>\n<link rel=\"stylesheet\" href=\"/sub/a.css\">\n\
             <link rel=\"icon\" type=\"image/svg+xml\" href=\"/sub/i.svg\">\n\
-            <link rel=\"manifest\" href=\"/sub/m\">\n<script>run('static/c.js');\n</script>\n\
+            <link rel=\"manifest\" href=\"/sub/m\">\n<script>run('static/c.js');</script>\n\
             <link rel=\"modulepreload\" href=\"/sub/netsplit-web-1.js\" integrity=\"S\">\n";
         assert!(html.starts_with(begins), "{html}");
         assert!(!html.contains("data-trunk"), "{html}");

@@ -2,6 +2,7 @@
 //! the parts of nested markup in any order.
 
 use super::focus::find;
+use crate::i18n::Lang;
 use gloo_timers::callback::Timeout;
 use yew::prelude::*;
 
@@ -13,11 +14,14 @@ pub fn region() -> Html {
     html! { <div id="announcer" class="unseen" aria-live="polite" /> }
 }
 
-/// Removes what has been announced.
-pub fn clear() {
-    if let Some(region) = find("#announcer") {
+/// Removes the announcements, if they are in another language.
+pub fn set_lang(lang: Lang) {
+    let Some(region) = find("#announcer") else { return };
+    if region.get_attribute("lang").is_some_and(|tag| tag != lang.tag()) {
         region.set_text_content(None);
     }
+    // The name is valid, so this cannot fail.
+    let _ = region.set_attribute("lang", lang.tag());
 }
 
 pub fn announce(text: &str) {

@@ -58,9 +58,8 @@ async function wordAndLeaderPoint({ page }, leader) {
   await page.locator('.story__step h2').hover();
   await page.waitForFunction(() => !document.querySelector('.named'));
   await page.locator('[data-role=crowned] .node__hit').hover();
-  await page.locator('.lesson__story[data-named~=leader]').waitFor();
-  const marked = await word.evaluate((it) => getComputedStyle(it).backgroundColor);
-  assert.notEqual(marked, 'rgba(0, 0, 0, 0)', 'the word is marked in the text');
+  const isMarked = (it) => getComputedStyle(it).backgroundColor !== 'rgba(0, 0, 0, 0)';
+  await page.waitForFunction(isMarked, await word.elementHandle());
   assert.deepEqual(await findings(page), []);
 }
 

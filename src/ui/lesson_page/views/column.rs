@@ -24,12 +24,13 @@ pub fn column(view: &View) -> Html {
     let leader = view.staging.scene.nodes.iter().find(|node| node.glance.crowned);
     let class = classes!("lesson__story", leader.map(|node| format!("tint-{}", node.glance.tint.0)));
     html! {
-        <div {class} data-named={late_views().and_then(|views| (views.terms_of_hovered_thing)(view))}
+        <div {class}
             onpointerover={view.on.message.reform(|event: PointerEvent| Msg::HoverTerm(term_at(&event)))}
             onfocusin={view.on.message.reform(|event: FocusEvent| Msg::HoverTerm(term_at(&event)))}
             onpointerleave={view.on.message.reform(|_| Msg::HoverTerm(None))}>
             { view.late(|views| views.column_heading) }
             <Deferred>{ tabs(view, prose) }</Deferred>
+            { late_views().and_then(|views| (views.terms_of_hovered_thing)(view)).unwrap_or_default() }
         </div>
     }
 }

@@ -25,6 +25,7 @@ use crate::session::LinkError;
 use crate::sim::NodeId;
 use crate::strings::Strings;
 use crate::ui::browser::chunks::{Chunk, Coming, over};
+use crate::ui::browser::sheet::Sheet;
 use crate::ui::column::conditions::ConditionsQuery;
 use crate::ui::model::command::Command;
 use crate::ui::model::player::explanation::ActExplanation;
@@ -109,8 +110,8 @@ pub struct LateViews {
     conditions_query: fn(&View) -> ConditionsQuery,
     /// The stage elements that the hovered glossary term refers to.
     things_of_hovered_term: fn(&View) -> Option<Named>,
-    /// The glossary terms that refer to the hovered stage element.
-    terms_of_hovered_thing: fn(&View) -> Option<String>,
+    /// Highlights the glossary terms that refer to the hovered stage element.
+    terms_of_hovered_thing: fn(&View) -> Option<Html>,
 }
 
 pub static LATE_VIEWS: LateViews = LateViews {
@@ -135,7 +136,9 @@ pub static LATE_VIEWS: LateViews = LateViews {
         Some(named(it.player.prose()?, &it.staging.scene, &it.staging.servers, it.hovered_term?))
     },
     terms_of_hovered_thing: |it| {
-        Some(terms_of(it.player.prose()?, &it.staging.scene, &it.staging.servers, it.hovered_thing?))
+        let terms = terms_of(it.player.prose()?, &it.staging.scene, &it.staging.servers, it.hovered_thing?);
+        let rule = |term| format!(".lesson__story .w-{term} {{ background: var(--accent-soft); }}");
+        Some(html! { <Sheet css={String::from_iter(terms.split_terminator(' ').map(rule))} /> })
     },
 };
 
