@@ -14,10 +14,10 @@ pub fn region() -> Html {
     html! { <div id="announcer" class="unseen" aria-live="polite" /> }
 }
 
-/// Removes the announcements, if they are in another language.
+/// Removes the announcements, unless they are known to be in this language.
 pub fn set_lang(lang: Lang) {
     let Some(region) = find("#announcer") else { return };
-    if region.get_attribute("lang").is_some_and(|tag| tag != lang.tag()) {
+    if region.get_attribute("lang").as_deref() != Some(lang.tag()) {
         region.set_text_content(None);
     }
     // The name is valid, so this cannot fail.
