@@ -266,7 +266,8 @@ fn running_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), server:
     if let Some(leader) = server.leader.filter(|_| !is_leader) {
         let label = lang.pick("follows", "跟随");
         facts.push(Fact::words("leader", label, name(leader)));
-    } else if let Some(voted) = server.voted_for.filter(|_| is_follower) {
+    }
+    if let Some(voted) = server.voted_for.filter(|_| is_follower) {
         let mut vote = Fact::words("vote", lang.pick("voted for", "投票给"), name(voted));
         vote.durable = slot.disk.voted_for == Some(voted);
         facts.push(vote);

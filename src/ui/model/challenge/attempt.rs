@@ -4,6 +4,7 @@ use super::events::{self, Event, Kind};
 use super::playback::{Leg, Playback};
 use super::tools::{Move, Offer, Situation, ToolButton};
 use super::{Challenge, System, Words, in_lang, setup};
+use crate::checks::Verdict;
 use crate::i18n::{Lang, say};
 use crate::lessons::Opening;
 use crate::session::script::Entry;
@@ -173,11 +174,22 @@ impl Attempt {
         // A span of time has too many messages to name one.
         events.retain(|event| self.challenge.pace.step.is_none() || event.kind >= Kind::MinorNote);
         let is_move = self.marks.iter().nth_back(1).is_none_or(|before| before.move_count < self.moves.len());
+        if let Some(harm) = self.violation(lang).filter(|_| is_move && self.is_solved()) {
+            return vec![harm];
+        }
         if events.is_empty() && !is_move {
             let sentence = |(name, step)| say!(lang, "{name}'s step: {}.", "{name} 的步骤：{}。", in_lang(step, lang));
             return picture.present_steps(self.run(), self.system).into_iter().map(sentence).take(count).collect();
         }
         events::headline(self.run(), &events, if picture.crowd.is_some() { 0 } else { count }, lang)
+    }
+
+    /// The lesson's own sentence on the harm. It names what was lost where a move does the harm without any event.
+    fn violation(&self, lang: Lang) -> Option<String> {
+        self.run.properties().into_iter().find_map(|property| match property.verdict {
+            Verdict::Violated(_, text) => Some(text.get(lang).to_owned()),
+            _ => None,
+        })
     }
 
     /// Why what has happened since the last move does not count.

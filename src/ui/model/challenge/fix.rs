@@ -3,7 +3,7 @@
 use super::attempt::{self, Attempt};
 use super::events::{self, Event, Kind};
 use super::playback::{Leg, Playback};
-use super::{Fix, System};
+use super::{Fix, System, in_lang};
 use crate::i18n::{Lang, say};
 use crate::lessons::Opening;
 use crate::session::{Outcome, Session};
@@ -55,7 +55,9 @@ impl Replay {
 
     /// What has happened instead of the harm, and at what price.
     pub fn sentences(&self, lang: Lang) -> Vec<String> {
-        let mut sentences = Vec::from_iter(self.safeguard.and_then(|event| event.sentence(&*self.run, lang)));
+        // Where no event shows the fix at work, its rule says why it has held.
+        let rule = (!self.is_broken).then(|| in_lang(self.fix.system, lang).to_owned());
+        let mut sentences = Vec::from_iter(self.safeguard.and_then(|event| event.sentence(&*self.run, lang)).or(rule));
         let mut history = self.run.history(REQUESTS_MAX, lang);
         history.retain(|it| self.own_requests_from.is_some_and(|from| it.invoked.at >= from));
         let unanswered = history.iter().rfind(|it| !matches!(it.outcome, Outcome::Answered(_)));

@@ -12,6 +12,7 @@ pub mod picture;
 pub mod playback;
 pub mod progress;
 pub mod setup;
+pub mod terms;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 pub mod tools;
@@ -19,6 +20,7 @@ pub mod tools;
 use crate::i18n::Lang;
 use crate::sim::Micros;
 use picture::Picture;
+use terms::Term;
 use tools::Tool;
 
 /// A text in English and in Chinese.
@@ -43,6 +45,8 @@ pub struct Challenge {
     pub title: Words,
     /// What the system does, and what is weak about it.
     pub system: Words,
+    /// The terms of its stage and its events that `system` does not define. Those that come first are shown first.
+    pub terms: &'static [Term],
     pub goal: Words,
     /// The indexes of the task's conditions that are shown below the goal.
     pub conditions: &'static [usize],

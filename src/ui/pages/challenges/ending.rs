@@ -4,7 +4,7 @@ use super::controller::{Controller, Msg};
 use super::overview::{afterwards, move_count};
 use super::view::button;
 use crate::i18n::{Lang, say};
-use crate::lessons::{FAMOUS, Famous, MORE_FAMOUS};
+use crate::lessons::{FAMOUS, MORE_FAMOUS};
 use crate::ui::browser::site_url;
 use crate::ui::model::challenge::fix::Replay;
 use crate::ui::model::challenge::{System, in_lang, list};
@@ -130,12 +130,18 @@ impl Controller {
         }
     }
 
-    /// A real incident of the lesson: the one with this flaw, or else its first.
-    fn incident(&self) -> Option<&'static Famous> {
+    /// The link to a real incident of the lesson: the one with this flaw, or else its first.
+    fn incident(&self, lang: Lang) -> Option<Html> {
         let (run, challenge) = (self.attempt.run(), self.attempt.challenge);
         let variant = run.params().broken_variant(run.param_specs()).map(|it| format!("variant.{}", it.name));
         let mut own = FAMOUS.iter().chain(MORE_FAMOUS).filter(|it| it.lesson == challenge.lesson);
-        own.clone().find(|it| Some(it.show) == variant.as_deref()).or(own.next())
+        let (incident, kind) = match own.clone().find(|it| Some(it.show) == variant.as_deref()) {
+            Some(same) => (same, lang.pick("This flaw in real life: ", "现实中的这个缺陷：")),
+            None => (own.next()?, lang.pick("An incident from that lesson: ", "那一课里的一起事故：")),
+        };
+        // A title begins with the place and the year. The rest needs the lesson's words.
+        let place = incident.title.get(lang).split([':', '：']).next();
+        Some(html! { <li><a href={incident.source.1}>{ kind }{ place }</a></li> })
     }
 
     fn links(&self, lang: Lang) -> Html {
@@ -149,9 +155,7 @@ impl Controller {
                     <li><a href={LessonRoute { run: Some(link.clone()), ..lesson }.hash()}>{ lang.pick("Show every step", "查看每一步") }</a></li>
                     <li><CopyButton label={lang.pick("Share this run", "分享这次运行")} text={site_url::site() + &challenge_hash(&challenge.id(), Some(&link))} {lang} /></li>
                 }
-                if let Some(incident) = self.incident() {
-                    <li><a href={incident.source.1}>{ say!(lang, "A real incident: {}", "真实事故：{}", incident.title.get(lang)) }</a></li>
-                }
+                { self.incident(lang) }
             </ul>
         }
     }

@@ -7,6 +7,7 @@ use crate::session::short;
 use crate::ui::browser::settings::Prefs;
 use crate::ui::model::challenge::attempt::{HORIZON, Refusal};
 use crate::ui::model::challenge::picture::on_stage;
+use crate::ui::model::challenge::terms::{self, Term};
 use crate::ui::model::challenge::{System, in_lang, list};
 use crate::ui::model::route::{CHALLENGES, LessonRoute};
 use crate::ui::site::bar::{language_button, theme_button};
@@ -50,7 +51,10 @@ impl Controller {
                     <div class="challenge__text" tabindex="-1">{ text }</div>
                     <div class="challenge__buttons" key={is_over.to_string()}>{ buttons }</div>
                     { self.stage(ctx) }
-                    <p class="challenge__news" data-asks={is_stuck.then_some("")}>{ &news }</p>
+                    <div class="challenge__news">
+                        <p data-asks={is_stuck.then_some("")}>{ &news }</p>
+                        { self.definitions(&news, prefs.lang()) }
+                    </div>
                     <Live text={news.clone()} />
                 </main>
             </>
@@ -124,8 +128,17 @@ impl Controller {
             .challenge
             .pace
             .step
-            .map(|_| say!(lang, "{elapsed_s} s have passed.", "已过去 {elapsed_s} s。"));
+            .map(|_| say!(lang, "Time passed: {elapsed_s} s.", "已过去 {elapsed_s} s。"));
         Vec::from_iter(clock.into_iter().chain(self.attempt.news(NEWS_MAX, lang))).join(lang.pick(" ", ""))
+    }
+
+    /// What the technical terms on the screen mean.
+    fn definitions(&self, news: &str, lang: Lang) -> Option<Html> {
+        let verdict = self.replay.iter().flat_map(|replay| replay.sentences(lang));
+        let sentences = Vec::from_iter(verdict.chain([news.to_owned()])).join(" ");
+        let terms = terms::on_screen(self.attempt.challenge.terms, &sentences, &self.staging, lang);
+        let entry = |term: &&Term| html! { <div><dt>{ in_lang(term.word, lang) }</dt><dd>{ in_lang(term.meaning, lang) }</dd></div> };
+        (self.playback.is_none() && !terms.is_empty()).then(|| html! { <dl>{ for terms.iter().map(entry) }</dl> })
     }
 
     fn text(&self, ctx: &Context<Self>) -> Html {

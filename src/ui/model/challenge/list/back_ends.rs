@@ -2,6 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
+use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
@@ -31,6 +32,10 @@ pub static CHALLENGES: [Challenge; 4] = [
             "Two servers, called replicas, each add to their own copy of a total. They compare it twice a second, and the newer total wins.",
             "两台服务器（叫作副本）各自在自己的那份总数上累加。它们每秒比对两次，较新的总数获胜。",
         ),
+        terms: &[Term::new(
+            ("gossip", "Gossip"),
+            ("the message in which a replica tells its total", "副本用来告知自己总数的消息"),
+        )],
         goal: ("An addition is missing from the total", "总数里少了一次加法"),
         conditions: &[],
         hints: [
@@ -86,6 +91,13 @@ pub static CHALLENGES: [Challenge; 4] = [
             "A client reads the accounts x and y, and withdraws if together they cover the sum. This database lets others change an account once it has been read.",
             "客户端先读取账户 x 和 y，两者之和够用才取款。账户一经读完，这个数据库就允许别人修改它。",
         ),
+        terms: &[
+            Term::new(("commit", "提交"), ("to make a transaction final", "让事务最终生效")),
+            Term::new(
+                ("transaction", "事务"),
+                ("one client's reads and changes, taken as a whole", "一个客户端的一组读取和修改，算作一个整体"),
+            ),
+        ],
         goal: ("The two accounts together fall below zero", "两个账户之和小于零"),
         conditions: &[],
         hints: [
@@ -148,6 +160,14 @@ pub static CHALLENGES: [Challenge; 4] = [
             "The balancer sends each request to the server with the fewest unanswered ones. It does not look at what the servers answer.",
             "均衡器把每个请求交给未答复请求最少的服务器。它不看服务器答复了什么。",
         ),
+        terms: &[
+            Term::new(("probe", "探测"), ("the balancer's message “alive?”", "均衡器询问服务器是否还活着的消息")),
+            Term::new(("eject", "摘除"), ("to leave a server out for a while", "暂时不再给某台服务器请求")),
+            Term::new(
+                ("share", "份额"),
+                ("a server's part of the latest requests", "一台服务器在最近的请求中所占的比例"),
+            ),
+        ],
         goal: ("One server gets a third of the load", "一台服务器承担三分之一的请求"),
         conditions: &[2],
         hints: [
@@ -191,9 +211,10 @@ pub static CHALLENGES: [Challenge; 4] = [
         best_moves: 2,
         title: ("A storm that outlives its cause", "起因消失，风暴还在"),
         system: (
-            "Twenty clients repeat every call that takes over 250\u{a0}ms. The service works through its queue, even on calls that they have given up.",
+            "Twenty clients repeat every call that takes over 250\u{a0}ms. The service works through its queue, even on calls that the clients have given up.",
             "二十个客户端会重发每个超过 250\u{a0}ms 的调用。服务按顺序处理积压的调用，连客户端已经放弃的也不例外。",
         ),
+        terms: &[],
         goal: ("It stays swamped after a repair", "故障修复后，服务仍然不堪重负"),
         conditions: &[0, 1, 2, 3],
         hints: [

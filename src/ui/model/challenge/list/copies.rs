@@ -2,6 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
+use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
@@ -29,6 +30,11 @@ pub static CHALLENGES: [Challenge; 4] = [
             "The primary server puts a write in its log, answers “written”, and copies it to the backup later. If it falls silent, the view service names a new line-up, called a view.",
             "主节点把写入记进日志，答复“已写入”，过后才复制给备节点。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
         ),
+        terms: &[
+            HEARTBEAT,
+            Term::new(("spare", "备用"), ("a server that has no part in the view", "不在视图里的服务器")),
+            LOG,
+        ],
         goal: ("The new primary lacks an answered write", "新的主节点缺少一次已答复的写入"),
         conditions: &[],
         hints: [
@@ -88,6 +94,10 @@ pub static CHALLENGES: [Challenge; 4] = [
             "Three servers keep copies of x. A write is answered once one of them has it, and a read is answered from one copy.",
             "三台服务器各存一份 x。只要有一台存下，写入就得到答复；读取也只看一份。",
         ),
+        terms: &[
+            Term::new(("S1:1", "S1:1"), ("the first write that S1 accepted", "S1 接受的第一次写入")),
+            Term::new(("“–”", "“–”"), ("nothing was found", "什么也没读到")),
+        ],
         goal: ("A read misses a write that was answered before it began", "写入得到答复之后才开始的读取，没有读到它"),
         conditions: &[],
         hints: [
@@ -139,9 +149,20 @@ pub static CHALLENGES: [Challenge; 4] = [
         best_moves: 2,
         title: ("Three copies, two crashes", "三份副本，两次崩溃"),
         system: (
-            "The router keeps three copies of each key (k2, k3, k4), so that two nodes may crash. It picks their places by a hash, and may pick one node twice.",
+            "The router keeps three copies of each key (k2, k3, k4), so that it survives two crashes. It picks their places by a hash, and may pick one node twice.",
             "路由器为每个键（k2、k3、k4）保存三份副本，好让两个节点崩溃也不要紧。它按哈希值选位置，可能两次选中同一个节点。",
         ),
+        terms: &[
+            Term::new(
+                ("ring", "环"),
+                ("the router's plan of which nodes keep which keys", "路由器的分配方案，规定哪些节点存哪些键"),
+            ),
+            Term::new(("replica", "副本"), ("a node that keeps a copy", "键的一份拷贝，或存着它的节点")),
+            Term::new(
+                ("version", "版本"),
+                ("a number that rises with each write of a key", "一个键每写入一次就增大的编号"),
+            ),
+        ],
         goal: ("Two crashes leave a key on no running node", "两次崩溃之后，有个键不在任何运行中的节点上"),
         conditions: &[],
         hints: [
@@ -175,7 +196,7 @@ pub static CHALLENGES: [Challenge; 4] = [
                 ("every key is on a running node", "每个键都还在运行中的节点上"),
             ],
             system: (
-                "The router keeps three copies of each key (k2, k3, k4), so that two nodes may crash. It puts them on three different nodes.",
+                "The router keeps three copies of each key (k2, k3, k4), so that it survives two crashes. It puts them on three different nodes.",
                 "路由器为每个键（k2、k3、k4）保存三份副本，好让两个节点崩溃也不要紧。它把副本放在三个不同的节点上。",
             ),
             event: None,
@@ -206,6 +227,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             "Three computers, called modules, square the same number. The voter takes the majority of the answers that came.",
             "三台计算机（叫作模块）计算同一个数的平方。表决器在收到的答案中取多数。",
         ),
+        terms: &[Term::new(("lies", "说谎"), ("gives wrong answers", "给出错误的答案"))],
         goal: ("The client gets a wrong result", "客户端得到错误的结果"),
         conditions: &[],
         hints: [

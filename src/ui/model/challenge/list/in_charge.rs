@@ -2,6 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
+use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
@@ -11,6 +12,31 @@ const LEADER_ELECTED: &str = "0s latency all fixed 10ms\n10ms fire S1 election t
 const RAFT: Picture = Picture::new(&["C1 S1 -", "S2 - S3"], 116.0, &[PlateRows::of("S", &["term", "log"]).with_role()]);
 const WRITE: Tool = Tool::new(("Write x = 1", "写入 x = 1"), "request C1 put x 1");
 const CRASH: Tool = Tool::crash(("Crash a server", "让服务器崩溃"), SERVERS);
+const CANDIDATE: Term = Term::new(
+    ("candidate", "候选人"),
+    ("a server that asks for votes, to become the leader", "正在请求投票、想当领导者的服务器"),
+);
+const FOLLOWER: Term = Term::new(
+    ("follower", "跟随者"),
+    ("a server that neither leads nor asks for votes", "既不是领导者、也没在请求投票的服务器"),
+);
+const RAFT_TERMS: &[Term] = &[
+    Term::new(("t1", "t1"), ("written in term 1", "写于任期 1")),
+    Term::new(
+        ("commit", "提交"),
+        ("to make a write final, once two logs have it", "两份日志都记下一次写入后，让它最终生效"),
+    ),
+    Term::new(("entry", "条目"), ("one write in a log", "日志里的一次写入")),
+    Term::new(("append", "追加"), ("asks a follower to add a write to its log", "请跟随者把写入加进它的日志")),
+    CANDIDATE,
+    HEARTBEAT,
+    Term::new(
+        ("term", "任期"),
+        ("a numbered election, and the time that its winner leads", "一轮带编号的选举，以及当选者领导的那段时间"),
+    ),
+    FOLLOWER,
+    LOG,
+];
 
 pub static CHALLENGES: [Challenge; 5] = [
     Challenge {
@@ -32,9 +58,20 @@ pub static CHALLENGES: [Challenge; 5] = [
         best_moves: 2,
         title: ("The backup decides alone", "备节点自作主张"),
         system: (
-            "L is the referee: its “view” says which server is the primary, and may let one go on alone. This backup takes over without asking L when the primary is silent.",
-            "L 是裁判：它的“视图”规定谁是主节点，也可以让一台服务器单独工作。这个备节点只要听不到主节点，不问 L 就自己接手。",
+            "L is the referee: its “view” says which server is the primary, and may let one go on alone. This backup takes over without asking L when the primary is silent. Clients are never cut off.",
+            "L 是裁判：它的“视图”规定谁是主节点，也可以让一台服务器单独工作。这个备节点只要听不到主节点，不问 L 就自己接手。客户端不会被隔离。",
         ),
+        terms: &[
+            Term::new(
+                ("primary", "主节点"),
+                (
+                    "the server that answers writes, and copies them to its backup",
+                    "答复写入，并把它复制给备节点的服务器",
+                ),
+            ),
+            HEARTBEAT,
+            LOG,
+        ],
         goal: ("Two primaries answer writes, each without the other", "两个主节点互不知情，各自答复写入"),
         conditions: &[],
         hints: [
@@ -80,9 +117,10 @@ pub static CHALLENGES: [Challenge; 5] = [
         best_moves: 2,
         title: ("Two leaders at once", "同时有两个领导者"),
         system: (
-            "When their leader is silent, the servers elect a new one, in a numbered round called a term. A write is confirmed once two of the three have it in their logs.",
-            "领导者沉默时，服务器会选出新的领导者，每轮选举有一个编号，叫作任期。三台中有两台把写入记进日志，写入就得到确认。",
+            "When their leader is silent, the servers elect a new one, in a numbered round called a term. A write is confirmed once two logs have it. Until then, the client tries one server after another.",
+            "领导者沉默时，服务器会选出新的领导者，每轮选举有一个编号，叫作任期。有两份日志记下写入，它就得到确认。在此之前，客户端会逐台尝试。",
         ),
+        terms: RAFT_TERMS,
         goal: ("A write is confirmed while there are two leaders", "有两个领导者时，一次写入得到确认"),
         conditions: &[0],
         hints: [
@@ -127,6 +165,7 @@ pub static CHALLENGES: [Challenge; 5] = [
             "A write is committed, or final, once two of three logs have it. A server that hears no leader asks for votes, and these servers vote for it even if its log lacks a write.",
             "三份日志中有两份记下写入，它就算提交，不能再改。听不到领导者的服务器会请求投票，而这些服务器即使它的日志缺少写入也照投。",
         ),
+        terms: RAFT_TERMS,
         goal: ("A new leader lacks a committed write", "新的领导者缺少一次已提交的写入"),
         conditions: &[],
         hints: [
@@ -183,9 +222,24 @@ pub static CHALLENGES: [Challenge; 5] = [
         best_moves: 3,
         title: ("Two values are chosen", "选定了两个值"),
         system: (
-            "Before a proposer asks for votes in a numbered ballot, it needs two promises: answers in which acceptors tell their earlier votes. It must adopt such a value. Here one vote is enough to choose a value.",
-            "提议者用带编号的提案请求投票之前，先要得到两个承诺：接受者在其中告知自己之前的投票。它必须沿用投过票的值。在这里，一票就足以选定一个值。",
+            "Before a proposer asks for votes, two acceptors must promise to refuse older ballots. If one of them has already voted for a value, the proposer must adopt it. Here one vote is enough to choose a value.",
+            "提议者请求投票之前，要有两个接受者承诺拒绝更旧的提案。如果其中有谁已经投票给某个值，提议者就必须沿用它。在这里，一票就足以选定一个值。",
         ),
+        terms: &[
+            Term::new(
+                ("ballot", "提案"),
+                (
+                    "a try at choosing; it ends in .1 for P1, and .2 for P2",
+                    "选定值的一次尝试；P1 的以 .1 结尾，P2 的以 .2 结尾",
+                ),
+            ),
+            Term::new(("prepare", "准备"), ("asks for a promise", "请求承诺")),
+            Term::new(
+                ("acceptor", "接受者"),
+                ("a server that votes, by accepting a value", "通过接受某个值来投票的服务器"),
+            ),
+            Term::new(("proposer", "提议者"), ("a server that wants a value chosen", "想让某个值被选定的服务器")),
+        ],
         goal: ("Both 1 and 2 are chosen", "1 和 2 都被选定"),
         conditions: &[],
         hints: [
@@ -219,8 +273,8 @@ pub static CHALLENGES: [Challenge; 5] = [
             names: [("One vote chooses", "一票即可选定"), ("Two votes choose", "两票才能选定")],
             results: [("two values are chosen", "选定了两个值"), ("at most one is chosen", "最多选定一个值")],
             system: (
-                "Before a proposer asks for votes in a numbered ballot, it needs two promises: answers in which acceptors tell their earlier votes. It must adopt such a value. It takes two votes to choose a value.",
-                "提议者用带编号的提案请求投票之前，先要得到两个承诺：接受者在其中告知自己之前的投票。它必须沿用投过票的值。要两票才能选定一个值。",
+                "Before a proposer asks for votes, two acceptors must promise to refuse older ballots. If one of them has already voted for a value, the proposer must adopt it. It takes two votes to choose a value.",
+                "提议者请求投票之前，要有两个接受者承诺拒绝更旧的提案。如果其中有谁已经投票给某个值，提议者就必须沿用它。要两票才能选定一个值。",
             ),
             event: Some("is chosen"),
             settles_in: Micros::from_ms(50),
@@ -240,6 +294,7 @@ pub static CHALLENGES: [Challenge; 5] = [
             "Each server has one vote in each election, or term, and two votes make a leader. These servers keep their vote only in memory. S1 and S3 cannot reach each other.",
             "每轮选举（任期）中，每台服务器只有一票，得到两票就成为领导者。这些服务器只把投票记在内存里。S1 和 S3 互不相通。",
         ),
+        terms: &[CANDIDATE, FOLLOWER, HEARTBEAT],
         goal: ("Two leaders are elected in the same term", "同一任期选出了两个领导者"),
         conditions: &[],
         hints: [

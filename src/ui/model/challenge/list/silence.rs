@@ -2,6 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
+use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace, setup};
 
@@ -24,6 +25,7 @@ pub static CHALLENGES: [Challenge; 3] = [
             "A client that gets no receipt sends its payment again. This service cannot tell a repeated payment from a new one.",
             "客户端收不到收据，就会重发付款。这个服务分不清重发的付款和新的付款。",
         ),
+        terms: &[],
         goal: ("One payment is charged twice", "同一笔付款被扣了两次"),
         conditions: &[],
         hints: [
@@ -81,6 +83,10 @@ pub static CHALLENGES: [Challenge; 3] = [
             "The client tries a payment four times, and then reports a failure. It knows only what replies tell it.",
             "客户端对一笔付款最多尝试四次，然后报告失败。它只能从回复中得知结果。",
         ),
+        terms: &[Term::new(
+            ("key", "键"),
+            ("a number that marks all attempts at one payment", "一个编号，标明各次尝试属于同一笔付款"),
+        )],
         goal: ("A charged payment is reported as failed", "已扣款的付款被报告为失败"),
         conditions: &[],
         hints: [
@@ -100,8 +106,8 @@ pub static CHALLENGES: [Challenge; 3] = [
             "服务扣了款，但没有一张收据送回来。在客户端看来，这和付款根本没送到完全一样。",
         ),
         remedy: (
-            "No number of attempts can tell the two apart. Whoever gets such a failure must read it as “unknown”, and ask again later.",
-            "重试多少次也分不清这两种情况。收到这种失败的一方必须把它当作“结果未知”，过后再去查询。",
+            "While no reply gets through, nothing can tell the two apart. Whoever gets such a failure must read it as “unknown”, and ask again when the service is back in reach.",
+            "只要回复送不到，就没有办法分清这两种情况。收到这种失败的一方必须把它当作“结果未知”，等联系得上服务再去查询。",
         ),
         fix: None,
     },
@@ -126,6 +132,7 @@ pub static CHALLENGES: [Challenge; 3] = [
             "Each server keeps sending the monitor a heartbeat, which says “I am alive”. After 350 ms of silence, the monitor suspects that the server has crashed.",
             "每台服务器不断向监控器发送心跳，意思是“我还活着”。沉默达到 350 ms，监控器就怀疑它已经崩溃。",
         ),
+        terms: &[],
         goal: ("The monitor has to take back a suspicion", "监控器不得不撤回一次怀疑"),
         conditions: &[1, 2],
         hints: [

@@ -2,6 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows, Step};
+use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
@@ -38,7 +39,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             &[PlateRows::of("B", &["lock"]).with_role(), PlateRows::of("T", &["progress"])],
         ),
         tools: &[
-            Tool::new(("Transfer 12", "转账 12"), "request C1 share 12 1"),
+            Tool::new(("Transfer 12", "转账 12"), "request C1 move 12 1>2"),
             Tool::crash(("Crash a node", "让节点崩溃"), "T B1 B2"),
         ],
         pace: Pace::EVENTS.or_wait_s(11),
@@ -48,6 +49,20 @@ pub static CHALLENGES: [Challenge; 4] = [
             "Both banks vote on a transfer, and the coordinator then decides. A bank that has voted yes is “in doubt”: its account stays locked until it hears the decision.",
             "两家银行先对转账投票，再由协调者决定。投了赞成票的银行处于“存疑”状态：在得知决定之前，它的账户一直锁着。",
         ),
+        terms: &[
+            Term::new(
+                ("blocked", "被阻塞"),
+                ("locked, with nobody who can tell it the decision", "账户锁着，又没人能告诉它决定"),
+            ),
+            Term::new(("abort", "中止"), ("to call the transfer off", "取消这笔转账")),
+            Term::new(
+                ("two-phase commit", "两阶段提交"),
+                ("first the banks vote, and then T decides", "银行先投票，再由 T 决定"),
+            ),
+            Term::new(("commit", "提交"), ("to make the transfer final", "让这笔转账最终生效")),
+            Term::new(("prepare", "准备"), ("asks a bank for its vote", "请银行投票")),
+            Term::new(("transaction", "事务"), ("one transfer", "一笔转账")),
+        ],
         goal: ("Both accounts stay locked for ten seconds", "两个账户都被锁住十秒"),
         conditions: &[0, 1],
         hints: [
@@ -98,6 +113,20 @@ pub static CHALLENGES: [Challenge; 4] = [
             "C1 fetches the records m1 and m2 from B1, and applies them to the database. It first commits each, which tells K “done up to here”. If C1 falls silent, C2 goes on from there.",
             "C1 从 B1 拉取记录 m1 和 m2，再应用到数据库。它先提交每条记录，也就是告诉 K“到这里已完成”。如果 C1 沉默了，C2 就从那里接着做。",
         ),
+        terms: &[
+            Term::new(("offset", "偏移量"), ("a position in the list of records", "记录在日志中的位置")),
+            Term::new(("view", "视图"), ("K's notice of which consumer reads", "K 的通知，说明由哪个消费者读取")),
+            Term::new(("poll", "轮询"), ("asks B1 for the next record", "向 B1 索取下一条记录")),
+            Term::new(
+                ("broker", "代理"),
+                ("a server that keeps records in a list, its log", "把记录按顺序存成日志的服务器"),
+            ),
+            Term::new(
+                ("controller", "控制器"),
+                ("remembers what is done, and picks who reads", "记住进度，并指定由谁读取"),
+            ),
+            Term::new(("generation", "代"), ("a number that rises with each new reader", "每换一个读取者就增大的编号")),
+        ],
         goal: ("The database gets m2, but never m1", "数据库得到了 m2，却始终没有 m1"),
         conditions: &[],
         hints: [
@@ -139,7 +168,7 @@ pub static CHALLENGES: [Challenge; 4] = [
         start: "0s latency all fixed 50ms\n0s request A1 read\n500ms end",
         picture: Picture::new(
             &["A1 A2", "C DB"],
-            150.0,
+            176.0,
             &[
                 PlateRows::of("A1", &[]).with_steps(READER_STEPS),
                 PlateRows::of("A2", &[]).with_steps(WRITER_STEPS).swapped_by_fix(),
@@ -158,6 +187,10 @@ pub static CHALLENGES: [Challenge; 4] = [
             "A2 empties the cache, and then raises the price in the database. If A1 finds the cache empty, it gets permission (a lease) to refill it from the database.",
             "A2 先清空缓存，再在数据库里涨价。A1 发现缓存是空的，就会得到许可（租约），用数据库里的价格回填。",
         ),
+        terms: &[
+            Term::new(("miss", "未命中"), ("the cache has no price", "缓存里没有价格")),
+            Term::new(("hit", "命中"), ("the cache has a price", "缓存里有价格")),
+        ],
         goal: ("A read after a finished raise gets the old price", "涨价完成之后的读取得到旧价格"),
         conditions: &[],
         hints: [
@@ -221,6 +254,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             "The lock is a lease of ten seconds. Each holder gets a higher number, its token, which the storage ignores.",
             "这把锁是一份租约，十秒后过期。每个持有者都会得到一个更大的编号：令牌。这个存储不理会令牌。",
         ),
+        terms: &[],
         goal: ("The storage accepts an older token after a newer one", "存储在较新的令牌之后接受了较旧的令牌"),
         conditions: &[],
         hints: [
@@ -239,8 +273,8 @@ pub static CHALLENGES: [Challenge; 4] = [
         }),
         evidence: None,
         flaw: (
-            "The worker's lock expired while it was paused. It went on without knowing that, and the storage did not stop it.",
-            "工作节点暂停期间，它的锁过期了。它毫不知情地继续执行，存储也没有拦住它。",
+            "The worker's lock expired while it was paused. It had checked the lock before the pause, so it still sent its write, and the storage did not stop it.",
+            "工作节点暂停期间，它的锁过期了。它在暂停前已经检查过锁，所以照样发出了写入，存储也没有拦住它。",
         ),
         remedy: (
             "Let the storage remember the highest token that it has seen, and refuse lower ones. No check by the worker can do this, since a pause can follow any check.",

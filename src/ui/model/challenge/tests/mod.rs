@@ -2,6 +2,7 @@
 
 mod random;
 mod shortest;
+mod terms;
 
 use super::address::{self, Asked};
 use super::attempt::{Attempt, Refusal};

@@ -28,8 +28,8 @@ fn needed_acts(challenge: &Challenge) -> &'static [&'static str] {
     }
 }
 
-/// Returns the acts of its moves.
-fn press_at_random(attempt: &mut Attempt, seed: u64) -> Vec<String> {
+/// Calls `seen` after each press. Returns the acts of its moves.
+pub(super) fn press_at_random(attempt: &mut Attempt, seed: u64, seen: &mut dyn FnMut(&Attempt)) -> Vec<String> {
     let mut acts = Vec::new();
     for press in 0..PRESSES {
         let draw = xxh64(&press.to_le_bytes(), seed) as usize;
@@ -46,10 +46,15 @@ fn press_at_random(attempt: &mut Attempt, seed: u64) -> Vec<String> {
             _ => _ = attempt.forward(),
         }
         acts.truncate(attempt.move_count());
-        attempt.challenge.picture.draw(attempt.run(), attempt.system, Micros::from_ms(100), Lang::Zh);
-        attempt.news(2, Lang::Zh);
+        seen(attempt);
     }
     acts
+}
+
+/// Does what the page does after each press.
+fn show(attempt: &Attempt) {
+    attempt.challenge.picture.draw(attempt.run(), attempt.system, Micros::from_ms(100), Lang::Zh);
+    attempt.news(2, Lang::Zh);
 }
 
 #[test]
@@ -59,7 +64,7 @@ fn every_ending_of_random_presses_is_true_and_replays_from_its_link() {
         // A crowd makes a run a hundred times as long.
         for seed in 0..if challenge.pace.step.is_some() { RUNS / 4 } else { RUNS } {
             let (mut attempt, place) = (begin(challenge, System::Flawed), format!("{}, seed {seed}", challenge.id()));
-            let acts = press_at_random(&mut attempt, seed);
+            let acts = press_at_random(&mut attempt, seed, &mut show);
             let link = attempt.run().link().unwrap();
             let reopened =
                 Attempt::of_link(challenge, &link, opening(challenge)).unwrap_or_else(|why| panic!("{place}: {why:?}"));
@@ -95,7 +100,7 @@ fn the_repaired_system_can_be_attacked_with_the_same_tools() {
     for challenge in list::all().filter(|it| it.fix.is_some()) {
         for seed in 0..RUNS / 10 {
             let mut attempt = begin(challenge, System::Repaired);
-            press_at_random(&mut attempt, seed);
+            press_at_random(&mut attempt, seed, &mut show);
             let reopened = Attempt::of_link(challenge, &attempt.run().link().unwrap(), opening(challenge)).unwrap();
             assert_eq!((reopened.system, reopened.is_solved()), (System::Repaired, attempt.is_solved()));
             assert!(!attempt.is_solved() || challenge.task == CAN_BREAK_FIX, "{}, seed {seed}", challenge.id());

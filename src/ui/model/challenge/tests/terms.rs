@@ -1,0 +1,52 @@
+//! The definitions below the stage.
+
+use super::{begin, list, opening, play, scripts, solved};
+use crate::i18n::Lang;
+use crate::sim::Micros;
+use crate::ui::model::challenge::attempt::Attempt;
+use crate::ui::model::challenge::fix::Replay;
+use crate::ui::model::challenge::terms::on_screen;
+use crate::ui::model::challenge::{System, in_lang};
+use std::collections::BTreeSet;
+
+/// The terms that are defined while an attempt stands still.
+fn defined(attempt: &Attempt, more: &str, lang: Lang) -> Vec<&'static str> {
+    let Attempt { challenge, system, .. } = *attempt;
+    let staging = challenge.picture.draw(attempt.run(), system, Micros::ZERO, lang).staging;
+    let terms = on_screen(challenge.terms, &(attempt.news(2, lang).join(" ") + more), &staging, lang);
+    terms.into_iter().map(|term| in_lang(term.word, lang)).collect()
+}
+
+#[test]
+fn a_term_of_the_sentence_comes_before_those_of_the_stage_and_a_part_of_a_word_is_none() {
+    let attempt = begin(list::all().find(|it| it.task == "break-machine").unwrap(), System::Flawed);
+    assert_eq!(defined(&attempt, "It waits during the hearing.", Lang::En), [""; 0]);
+    assert_eq!(defined(&attempt, "Replicas switch rings, at version 2.", Lang::En), ["ring", "replica"]);
+    let attempt = begin(list::all().find(|it| it.task == "break-vote").unwrap(), System::Flawed);
+    assert_eq!(defined(&attempt, "", Lang::En), ["candidate", "follower"]);
+    assert_eq!(defined(&attempt, "A heartbeat is lost.", Lang::En), ["heartbeat", "candidate"]);
+}
+
+/// A term that is never met is spelt otherwise by its lesson, or always crowded out.
+#[test]
+fn every_term_gets_its_turn_in_both_languages() {
+    const RUNS_MAX: u64 = 40;
+    let mut unmet = Vec::new();
+    for (challenge, lang) in list::all().flat_map(|it| Lang::ALL.map(|lang| (it, lang))) {
+        let mut left = BTreeSet::from_iter(challenge.terms.iter().map(|term| in_lang(term.word, lang)));
+        let (mut attempt, best) = (begin(challenge, System::Flawed), solved(challenge));
+        let verdict = Replay::of(&best, opening(challenge)).map(|(replay, _)| replay.sentences(lang).join(" "));
+        let mut met = [defined(&attempt, "", lang), defined(&best, &verdict.unwrap_or_default(), lang)].concat();
+        play(&mut attempt, scripts(challenge).0, &mut |attempt, _, _| met.extend(defined(attempt, "", lang)));
+        for seed in 0..RUNS_MAX {
+            left.retain(|word| !met.contains(word));
+            if left.is_empty() {
+                break;
+            }
+            let mut attempt = begin(challenge, System::Flawed);
+            super::random::press_at_random(&mut attempt, seed, &mut |attempt| met.extend(defined(attempt, "", lang)));
+        }
+        unmet.extend(left.iter().map(|word| format!("{}: {word}", challenge.id())));
+    }
+    assert_eq!(unmet, [""; 0]);
+}
