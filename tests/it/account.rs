@@ -25,7 +25,7 @@ fn raft_tells_that_the_minoritys_entry_is_overwritten() {
     let account_lines = lines_after(&mut *healed(), 0);
     assert_contains_in_order(
         &account_lines,
-        &["S5 steps down", "Each of S2 and S5 deletes its log from entry 1", "ends with “written”"],
+        &["S5 becomes a follower again", "Each of S2 and S5 deletes its log from entry 1", "ends with “written”"],
     );
 }
 
@@ -94,9 +94,10 @@ fn the_command_line_prints_the_same_account() {
 
 /// The lines that the page shows at first, as one text.
 fn key_lines(run: &mut dyn Session, ms: u64) -> String {
-    let credited = report_after(run, ms).credited;
+    let report = report_after(run, ms);
     let shown = |chapter: &Chapter| {
-        let lines = chapter.lines.iter().zip(chapter.key_lines(&credited)).filter(|(_, is_key)| *is_key);
+        let is_key = chapter.key_lines(&report.credited, report.first_effect);
+        let lines = chapter.lines.iter().zip(is_key).filter(|(_, is_key)| *is_key);
         lines.fold(chapter.title.clone() + ". ", |text, (line, _)| text + &line.sentence + " ")
     };
     chapters(run).iter().map(|it| shown(it)).collect()
@@ -119,6 +120,73 @@ fn a_short_account_keeps_the_charge_before_a_cut_and_folds_the_lost_messages() {
     );
     act(&mut *run, "crash S; request C1 pay 7");
     assert_contains_in_order(&key_lines(&mut *run, 1), &["You crashed", "the request “pay 7”"]);
+}
+
+#[test]
+fn a_short_account_shows_the_cause_in_place_of_the_first_major_event() {
+    let mut run = raft_with_leader();
+    act(&mut *run, "crash S5");
+    let shown = key_lines(&mut *run, 2_000);
+    assert!(shown.contains("becomes leader of term 2") && !shown.contains("starts an election"), "{shown}");
+}
+
+#[test]
+fn a_short_account_keeps_the_request_between_an_earlier_commit_and_its_own_abort() {
+    let mut run = open("transactions", &[]);
+    act(&mut *run, "request C1 move 5 1>2");
+    while !run.events(None, 3, None, &[], Lang::En).iter().any(|row| row.words.contains("commits transaction 1")) {
+        assert!(run.step());
+    }
+    act(&mut *run, "crash B3");
+    wait(&mut *run, 1_000);
+    // After a repair, the crash is no longer compared with a run without it.
+    act(&mut *run, "request C1 move 7 1>3");
+    wait(&mut *run, 2_000);
+    act(&mut *run, "restart B3");
+    assert_contains_in_order(
+        &key_lines(&mut *run, 2_000),
+        &["commits transaction 1", "the request “move 7", "aborted"],
+    );
+}
+
+#[test]
+fn a_short_account_shows_what_the_fault_has_changed_and_not_what_would_have_happened_anyway() {
+    let mut run = open("locks", &[]);
+    act(&mut *run, "request W1 work");
+    while !run.events(None, 3, None, &[], Lang::En).iter().any(|row| row.words.contains("gets the lock")) {
+        assert!(run.step());
+    }
+    act(&mut *run, "cut K-W1; request W2 work");
+    let shown = key_lines(&mut *run, 15_000);
+    assert!(shown.contains("run out") && !shown.contains("from 0 to 1"), "{shown}");
+}
+
+#[test]
+fn a_count_of_repeats_does_not_pass_for_the_total_if_an_earlier_line_has_more() {
+    let mut run = open("retry", &[]);
+    act(&mut *run, "latency S-C1 fixed 900ms; request C1 pay 5");
+    let all = lines_after(&mut *run, 8_000);
+    assert_contains_in_order(&all, &["does not charge again.", "does not charge again (", " more times)"]);
+}
+
+#[test]
+fn now_names_the_step_that_the_outcome_turns_on() {
+    for (lesson, acts, expected) in [
+        ("retry", "cut S>C1; crash B; request C1 pay 5", "The backup did not confirm it either"),
+        (
+            "raft",
+            "crash S2; crash S3; cut S4>S5",
+            "2 of 5 servers in both directions, but Raft needs a majority to commit. The others that run still hear it",
+        ),
+        ("raft", "latency all fixed 250ms", "no candidate has got enough votes in time. Messages can take 250 ms"),
+        ("raft", "latency all fixed 140ms", "round trip can take 280 ms"),
+        ("paxos", "crash A1; crash A2; cut A3>P1; request P1 propose 1", "reaches 2 in both directions"),
+    ] {
+        let mut run = if lesson == "raft" { raft_with_leader() } else { open(lesson, &[]) };
+        act(&mut *run, acts);
+        let conclusion = report_after(&mut *run, 6_000).conclusion.unwrap();
+        assert!(conclusion.contains(expected), "{acts}: {conclusion}");
+    }
 }
 
 #[test]

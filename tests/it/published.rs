@@ -119,7 +119,7 @@ fn a_deaf_follower_deposes_every_leader_unless_it_asks_first() {
 fn a_server_that_comes_back_deposes_the_leader_unless_it_asked_first() {
     let script = published!("raft", "rejoin");
     let run = played_safely("raft", &[("nodes", "3")], script);
-    let deposed = notes_with(&*run, "S1: steps down");
+    let deposed = notes_with(&*run, "S1: becomes a follower again");
     let back = Micros::from_ms(10_100);
     assert!(deposed.first().is_some_and(|(at, _)| *at > back));
     let run = played_safely("raft", &[("nodes", "3"), ("pre_vote", "on")], script);

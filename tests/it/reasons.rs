@@ -81,6 +81,11 @@ const RULES: &[Rule] = &[
         let request = format!("reply to request {},", word_after(&failure.words, "request "));
         Some(it.until(end, &["C1 receives from S", &request, "receipt"]).count() == 0)
     }),
+    ("retry", "The backup did not confirm it", |it| {
+        let failure = it.until(it.rows.last()?, &["C1: reports"]).last()?;
+        let mut handovers = it.until(failure, &["C1: ", "backup"]).filter(|row| row.id < failure.id);
+        Some(handovers.any(|row| word_after(&row.words, "request ") == word_after(&failure.words, "request ")))
+    }),
     ("voting", "because the voter did not get", |it| {
         let vote = it.credits(&["V: "])?;
         let answers =
@@ -98,6 +103,15 @@ const RULES: &[Rule] = &[
         let (last_vote, words) = (it.credited.first()?, [": accepts", it.said("'s ballot ")]);
         let voters = BTreeSet::from_iter(it.until(last_vote, &words).map(|row| row.node));
         Some(voters.len() >= it.said("since ").parse().ok()? && last_vote.id < it.credited.last()?.id)
+    }),
+    ("paxos", "because a promise reported", |it| {
+        let value = format!("value {}", it.said("adopt value "));
+        let adoption = it.credits(&[it.subject(), "adopts", &value])?;
+        Some(it.until(adoption, &[": accepts", &value]).count() > 0)
+    }),
+    ("raft", "no candidate has got enough votes", |it| {
+        let since_victory = it.rows.iter().rev().take_while(|row| !row.words.contains("becomes leader"));
+        Some(since_victory.filter(|row| row.words.contains("starts an election")).count() > 3)
     }),
     ("raft", "sent it again.", |it| {
         let (client, deletion) = (it.said("because "), it.credits(&[it.subject(), "deletes"]));

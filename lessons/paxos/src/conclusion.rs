@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::protocols::variants::Variants;
 use engine::sim::{NodeId, World};
 use kit::session::{Aftermath, Conclusion};
-use kit::{can_talk, is_awake};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// The state of a proposer that is still trying.
 struct Attempt {
@@ -30,7 +30,8 @@ pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> Conclusion {
             Conclusion::from(choice).then(&sentence, lang)
         }
         (_, Some(choice), _) => {
-            already_chosen(aftermath, lang).or_else(|| after_retry(aftermath, lang)).unwrap_or(choice.into())
+            let reason = already_chosen(aftermath, lang).or_else(|| after_retry(aftermath, lang));
+            reason.or_else(|| Some(adopted(aftermath, lang)?.then(&choice, lang))).unwrap_or(choice.into())
         }
         (_, None, Some(Attempt { sentence, .. })) => sentence.into(),
     }
@@ -70,6 +71,20 @@ fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<Conclusion
         }
     }
     None
+}
+
+/// Says that the winning proposer has adopted its value from an earlier vote. `None` if it has not, since the fault.
+fn adopted(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<Conclusion> {
+    let vote = chosen(aftermath.world)?;
+    let adopts = |note: &Note| matches!(note, Note::Proposed { ballot, reported: true, .. } if *ballot == vote.ballot);
+    let (record, id, _) = aftermath.noted().find(|(.., note)| adopts(note))?;
+    let (who, value) = (name(aftermath.world.protocol(), id), value_words(vote.decree, lang));
+    let sentence = say!(
+        lang,
+        "{who} had to adopt {value}, because a promise reported an earlier vote for it.",
+        "{who} 只能沿用{value}，因为有个承诺报告了此前对它的投票。"
+    );
+    Some(Conclusion::new(sentence, &[record]))
 }
 
 /// Explains why the winning proposer had to give up an earlier ballot. `None` if it gave up none.
@@ -157,16 +172,18 @@ fn best_attempt(world: &World<Paxos>, lang: Lang) -> Option<Attempt> {
         paxos.proposers().filter(is_trying).map(|id| (count_acceptors(paxos, &|other| can_talk(world, id, other)), id));
     let ((reach, id), (promises, votes)) = (reaches.max()?, quorums(paxos));
     let (who, need) = (name(paxos, id), promises.max(votes));
+    let is_one_way = |other| is_awake(world, other) && can_deliver(world, id, other) != can_deliver(world, other, id);
+    let both_ways = if paxos.acceptors().any(is_one_way) { lang.pick(" in both directions", "双向") } else { "" };
     let sentence = match reach >= need {
         true => say!(
             lang,
-            "{who} is still trying. It reaches {reach} acceptors, and needs answers from {need}.",
-            "{who} 仍在尝试。它能联系上 {reach} 个接受者，需要其中 {need} 个答复。"
+            "{who} is still trying. It reaches {reach} acceptors{both_ways}, and needs answers from {need}.",
+            "{who} 仍在尝试。它能{both_ways}联系上 {reach} 个接受者，需要其中 {need} 个答复。"
         ),
         false => say!(
             lang,
-            "{who} needs {need} acceptors but reaches {reach}, so it must wait for more to come back.",
-            "{who} 需要 {need} 个接受者，却只能联系上 {reach} 个，只好等更多接受者恢复。"
+            "{who} needs {need} acceptors but reaches {reach}{both_ways}, so it must wait for more to come back.",
+            "{who} 需要 {need} 个接受者，却只能{both_ways}联系上 {reach} 个，只好等更多接受者恢复。"
         ),
     };
     Some(Attempt { sentence, reaches_quorum: reach >= need })

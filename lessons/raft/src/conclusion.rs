@@ -22,7 +22,7 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> Conclusion {
     let serves =
         |(id, reach): &(NodeId, Reach)| reach.is_majority() && raft.client_ids().any(|it| can_talk(world, *id, it));
     let Some((leader, Reach { reached, all })) = best_connected(world, &|id| leads(world, id)).filter(serves) else {
-        return outlook(world, lang).sentence.into();
+        return explain_failed_elections(aftermath, lang).unwrap_or_else(|| outlook(world, lang).sentence.into());
     };
     let majority = all / 2 + 1;
     if let Some(sentence) = explain_replaced_entry(aftermath, leader, lang)
@@ -34,6 +34,30 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> Conclusion {
         return outlook(world, lang).sentence.into();
     };
     Conclusion::new(explain_election(aftermath, leader, Reach { reached, all }, lang), &[won])
+}
+
+/// Why nobody leads although a candidate could reach a majority: its elections run out of time.
+fn explain_failed_elections(aftermath: &Aftermath<Raft>, lang: Lang) -> Option<Conclusion> {
+    let world = aftermath.world;
+    let (able, _) = best_connected(world, &|_| true).filter(|(_, reach)| reach.is_majority())?;
+    let since_victory = aftermath.noted().rev().take_while(|(.., note)| !matches!(note, Note::BecameLeader { .. }));
+    let mut candidacies = since_victory.filter(|(_, id, note)| {
+        matches!(note, Note::BecameCandidate { .. }) && (*id == able || can_talk(world, able, *id))
+    });
+    // A repair makes the failures before it irrelevant.
+    let is_repair = |input: &Input| !input.is_fault() && !matches!(input, Input::Request(..));
+    let is_repaired =
+        aftermath.records.iter().any(|it| matches!(&it.what, What::Input { input, .. } if is_repair(input)));
+    candidacies.nth(usize::from(world.protocol().servers))?;
+    let is_leaderless = !is_repaired && !world.protocol().server_ids().any(|id| leads(world, id));
+    is_leaderless.then(|| {
+        let sentence = say!(
+            lang,
+            "Nobody leads. Timers keep running out, each new term unseats whoever led or stood before, and no candidate has got enough votes in time.",
+            "没有领导者。计时器不断超时，每个新任期都让之前的领导者或候选人下台，还没有候选人及时得到足够的票。"
+        );
+        sentence.into()
+    })
 }
 
 /// The record in which the leader won its present term.

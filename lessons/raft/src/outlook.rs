@@ -43,9 +43,19 @@ fn runs(world: &World<Raft>, id: NodeId) -> bool {
 /// Whether `other` runs, and messages pass both ways between it and `id`. Unlike [`kit::count_reachable`], this counts no paused
 /// node, and no link that loses every message.
 pub fn can_talk(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
+    runs(world, other) && is_open(world, id, other) && is_open(world, other, id)
+}
+
+fn is_open(world: &World<Raft>, from: NodeId, to: NodeId) -> bool {
     let network = world.network();
-    let is_open = |from, to| network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < TOTAL_LOSS_PPM;
-    runs(world, other) && is_open(id, other) && is_open(other, id)
+    network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < TOTAL_LOSS_PPM
+}
+
+/// Whether a leader's heartbeats keep every other running server from an election, although it has no majority.
+fn prevents_elections(world: &World<Raft>, leader: NodeId) -> bool {
+    let (raft, term) = (world.protocol(), |id: NodeId| world.slots()[id.index()].disk.current_term);
+    let mut others = raft.server_ids().filter(|id| *id != leader && runs(world, *id));
+    !raft.check_quorum && others.all(|id| is_open(world, leader, id) && term(id) <= term(leader))
 }
 
 /// The best connected of the running, eligible servers. Reaching a majority counts first, then being the current
@@ -68,13 +78,19 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
     let mut sentence = say!(lang, "No running server leads.", "运行中的服务器里没有领导者。");
     if let Some((id, reach)) = leader {
         let (name, count) = (RaftLesson::name(world, id), count(reach));
+        let is_one_way = |other| runs(world, other) && is_open(world, id, other) != is_open(world, other, id);
+        let both_ways = if raft.server_ids().any(is_one_way) { lang.pick(" in both directions", "双向") } else { "" };
         let end = match (reach.is_majority(), raft.client_ids().any(|client| can_talk(world, id, client))) {
             (true, true) => lang.pick("so writes can commit", "写入可以提交"),
             (true, false) => lang.pick("but it reaches no running client", "但联系不上任何运行中的客户端"),
             // Some broken variants commit all the same.
             (false, _) => lang.pick("but Raft needs a majority to commit", "而 Raft 需要多数派才能提交"),
         };
-        sentence = say!(lang, "{name} leads and reaches {count}, {end}.", "领导者 {name} 能联系到 {count}，{end}。");
+        sentence = say!(
+            lang,
+            "{name} leads and reaches {count}{both_ways}, {end}.",
+            "领导者 {name} 能{both_ways}联系到 {count}，{end}。"
+        );
     }
     let serves = |id| raft.client_ids().any(|client| can_talk(world, id, client));
     // The server that could commit, now or after an election.
@@ -87,6 +103,13 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
             })
         };
         able = best_connected(world, &may_stand).filter(|(_, reach)| reach.is_majority());
+        if let Some((id, _)) = leader.filter(|(id, _)| able.is_some() && prevents_elections(world, *id)) {
+            let why = lang.pick(
+                " The others that run still hear it, so they see no need for an election.",
+                "其他运行中的服务器仍能听到它，所以它们认为不需要选举。",
+            );
+            return Outlook::new(Some(id), sentence + why);
+        }
         sentence += &match able {
             Some((_, reach)) => say!(
                 lang,

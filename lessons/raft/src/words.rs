@@ -237,7 +237,7 @@ pub fn note(note: &Note, world: Option<&World<Raft>>, lang: Lang) -> NoteRow {
             tint: term_tint(*term),
         }
         SteppedDown { term } => {
-            rank: Major, text: ("steps down and becomes a follower in term {term}", "在任期 {term} 退为跟随者"),
+            rank: Major, text: ("becomes a follower again, in term {term}", "在任期 {term} 退为跟随者"),
             timeline_mark: Role, history_label: ("steps down", "退位"), ends_state: true,
         }
         Appended { first, last } if first == last => {

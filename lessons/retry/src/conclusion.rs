@@ -26,6 +26,7 @@ struct Payment {
     /// Whether the request began among the records, so that none of its calls is missed.
     is_whole: bool,
     has_retried: bool,
+    has_asked_backup: bool,
     charge: Option<(RecordId, Caller)>,
     /// The last call that the service recognised by its key.
     repeat: Option<(RecordId, Caller)>,
@@ -49,6 +50,9 @@ impl Payment {
                 What::Invoked { op, .. } if op == sequence => payment = Self { is_whole: true, ..Self::default() },
                 What::Noted { note: Note::WillRetry { sequence: it, .. }, .. } if it == sequence => {
                     payment.has_retried = true
+                }
+                What::Noted { note: Note::AskedBackup { sequence: it }, .. } if it == sequence => {
+                    payment.has_asked_backup = true
                 }
                 What::Noted { note: Note::Charged { id, .. }, .. } if id.sequence == sequence => payment.charge = call,
                 What::Noted { note: Note::KnownKey { id }, .. } if id.sequence == sequence => payment.repeat = call,
@@ -101,6 +105,22 @@ impl Payment {
             sentence,
             &Vec::from_iter([charge].into_iter().chain(self.repeat.map(|(record, _)| record))),
         ))
+    }
+
+    /// Why the client has reported a failure, in the record `end`.
+    fn failure(&self, end: RecordId, lang: Lang) -> Conclusion {
+        let charge = self.unnoticed_charge(lang);
+        let more = match (&charge, self.has_asked_backup) {
+            (_, true) => lang.pick("The backup did not confirm it either.", "备用节点也没有确认。"),
+            (Some(_), false) => lang.pick("So the client reported a failure.", "所以客户端报告了失败。"),
+            (None, false) => lang.pick("It is not sent again.", "它不会再被重发。"),
+        };
+        let failed = say!(
+            lang,
+            "The request failed, because no attempt succeeded in time.",
+            "请求失败了，因为没有一次尝试及时成功。"
+        );
+        charge.unwrap_or_else(|| Conclusion::new(failed, &[end])).then(more, lang)
     }
 
     /// Says that an attempt was charged although the client has no receipt, if so.
@@ -168,19 +188,7 @@ fn latest_ending(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<Conclusion>
             What::Noted { note: Note::Settled { id }, .. } => id.sequence,
             What::Replied { op, reply: Some(Reply::Paid { .. }), .. } => op,
             What::Replied { op, reply: Some(Reply::Failed { .. }), .. } if successes == 0 => {
-                return Some(match Payment::of(aftermath, op).unnoticed_charge(lang) {
-                    Some(charge) => {
-                        charge.then(lang.pick("So the client reported a failure.", "所以客户端报告了失败。"), lang)
-                    }
-                    None => Conclusion::new(
-                        say!(
-                            lang,
-                            "The request failed, because no attempt succeeded in time. It is not sent again.",
-                            "请求失败了，因为没有一次尝试及时成功。它不会再被重发。"
-                        ),
-                        &[record.id],
-                    ),
-                });
+                return Some(Payment::of(aftermath, op).failure(record.id, lang));
             }
             What::Replied { .. } | What::Noted { note: Note::WillRetry { .. }, .. } => return None,
             _ => continue,

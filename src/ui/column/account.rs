@@ -44,7 +44,7 @@ pub fn Account(props: &Props) -> Html {
         let footer = (index + 1 == props.chapters.len()).then(|| footer(props, chapter, strings));
         html! {
             <ChapterView key={chapter.step} chapter={chapter.clone()} credited={report.credited.clone()} {footer}
-                marked_step={props.marked_step} on={&props.on} />
+                first_effect={report.first_effect} marked_step={props.marked_step} on={&props.on} />
         }
     });
     html! {
@@ -112,6 +112,7 @@ struct ChapterProps {
     chapter: Rc<Chapter>,
     /// The events that *Now:* gives as the cause.
     credited: Vec<RecordId>,
+    first_effect: Option<RecordId>,
     /// Only the last chapter has one.
     footer: Option<Html>,
     marked_step: Option<u32>,
@@ -133,7 +134,7 @@ fn ChapterView(props: &ChapterProps) -> Html {
             </li>
         }
     };
-    let is_key = chapter.key_lines(&props.credited);
+    let is_key = chapter.key_lines(&props.credited, props.first_effect);
     let shown = chapter.lines.iter().zip(&is_key).filter(|(_, is_key)| **is_key || *is_opened);
     let label = match is_key.iter().filter(|it| !**it).count() {
         0 => None,

@@ -43,19 +43,29 @@ pub struct Chapter {
     pub summary: Vec<String>,
     /// Its lines, in the order of their first events.
     pub lines: Vec<Rc<Line>>,
+    /// The steps of the events that `summary` tells.
+    summarised_steps: Vec<u32>,
 }
 
 impl Chapter {
-    /// Which lines are shown before the reader asks for all: the first major one and the latest, violations, lost
-    /// writes, the lines of `credited` events, and an own request that nothing shown follows.
-    pub fn key_lines(&self, credited: &[RecordId]) -> Vec<bool> {
+    /// Which lines are shown before the reader asks for all: violations, lost writes, the lines of `credited` events,
+    /// and the latest major line. If nothing in the chapter is credited, the line of the fault's `first_effect` is
+    /// shown, or else the first major line. No line repeats the summary. See [`Report`](super::report::Report).
+    pub fn key_lines(&self, credited: &[RecordId], first_effect: Option<RecordId>) -> Vec<bool> {
         let is_credited = |line: &Line| credited.iter().any(|id| line.records.binary_search(id).is_ok());
-        let mut is_key = Vec::from_iter(self.lines.iter().map(|line| line.is_essential || is_credited(line)));
-        let mut major = (0..self.lines.len()).filter(|index| self.lines[*index].is_major);
-        major.next().into_iter().chain(major.next_back()).for_each(|index| is_key[index] = true);
-        let after_last = is_key.iter().rposition(|it| *it).map_or(0, |last| last + 1);
-        if let Some(index) = (after_last..self.lines.len()).rfind(|index| self.lines[*index].is_own_request) {
-            is_key[index] = true;
+        let is_new = |line: &Line| !self.summarised_steps.contains(&line.step);
+        let mut is_key = Vec::from_iter(self.lines.iter().map(|it| it.is_essential || is_credited(it) && is_new(it)));
+        let has_cause = !self.summary.is_empty() || self.lines.iter().any(|line| is_credited(line));
+        let effect = first_effect.and_then(|id| self.lines.iter().position(|it| it.records.binary_search(&id).is_ok()));
+        let first_major = self.lines.iter().position(|line| line.is_major).filter(|_| !has_cause && effect.is_none());
+        let latest = self.lines.iter().rposition(|line| line.is_major).filter(|index| is_new(&self.lines[*index]));
+        [effect.filter(|_| !has_cause), first_major, latest]
+            .into_iter()
+            .flatten()
+            .for_each(|index| is_key[index] = true);
+        // The reader's request is shown while it has had no effect, and where an earlier event would seem to be its.
+        if let Some(request) = self.lines.iter().rposition(|line| line.is_own_request) {
+            is_key[request] |= !is_key[request..].contains(&true) || first_major.is_some_and(|first| first < request);
         }
         is_key
     }
@@ -171,8 +181,9 @@ impl Account {
             end = steps.start;
             if core::mem::take(&mut draft.has_changed) {
                 let summary = self.summary.iter().filter(|(step, _)| steps.contains(step));
-                let summary = summary.map(|(_, sentence)| sentence.clone()).collect();
-                draft.rendered = Some(Rc::new(draft.render(Narrator { run, lang: key.lang }, key.own_from, summary)));
+                let (summarised_steps, summary) = summary.cloned().unzip();
+                let chapter = draft.render(Narrator { run, lang: key.lang }, key.own_from);
+                draft.rendered = Some(Rc::new(Chapter { summary, summarised_steps, ..chapter }));
             }
         }
         self.drafts.iter().filter_map(|draft| draft.rendered.clone()).collect()
@@ -333,7 +344,8 @@ fn reuses_number(run: &AnyRun, record: &AnyRecord) -> bool {
 }
 
 impl Draft {
-    fn render(&self, narrator: Narrator, own_from: u32, summary: Vec<String>) -> Chapter {
+    /// The chapter without a summary.
+    fn render(&self, narrator: Narrator, own_from: u32) -> Chapter {
         let act = Gesture(&self.act);
         let author = match narrator.run.branch().script.at_step(act.step()) {
             Some(_) => act.author(own_from, narrator.lang),
@@ -342,14 +354,15 @@ impl Draft {
         let lines = self.folds.iter().enumerate().map(|(index, fold)| {
             let cached = self.rendered.as_ref().and_then(|chapter| chapter.lines.get(index));
             let cached = cached.filter(|line| line.records.len() == fold.events.len());
-            cached.cloned().unwrap_or_else(|| Rc::new(narrator.line(fold, own_from)))
+            cached.cloned().unwrap_or_else(|| Rc::new(narrator.line(fold, &self.folds[..index], own_from)))
         });
         Chapter {
             title: fix_spacing(&(author.to_owned() + &narrator.title(act, self.target))),
             is_fault: act.first().is_fault(),
             step: act.step(),
             at: act.at(),
-            summary,
+            summary: Vec::new(),
+            summarised_steps: Vec::new(),
             lines: lines.collect(),
         }
     }

@@ -77,11 +77,13 @@ pub(super) struct Finding {
     pub weight: u8,
     /// What it is about, such as a note's kind or a property's id. Only one finding of each kind is reported.
     pub kind: String,
+    /// The note that only the run with the act has, and its rank.
+    pub added_note: Option<(RecordId, Rank)>,
 }
 
 impl Finding {
     fn new(difference: Difference, (at, node): (Micros, NodeId), weight: u8, kind: &str) -> Self {
-        Self { difference, at, node: Some(node), weight, kind: kind.to_owned() }
+        Self { difference, at, node: Some(node), weight, kind: kind.to_owned(), added_note: None }
     }
 
     pub fn is_direct(&self) -> bool {
@@ -132,6 +134,7 @@ impl Comparison<'_> {
                     node,
                     weight: weight::VIOLATION,
                     kind: with.id.to_owned(),
+                    added_note: None,
                 });
             }
         }
@@ -215,7 +218,8 @@ impl Comparison<'_> {
             });
             if is_significant {
                 let weight = if note.rank == Rank::Major { weight::MAJOR_NOTE } else { weight::MINOR_NOTE };
-                found.push(Finding::new(Difference::Added, (note.at, note.node), weight, &note.kind));
+                let finding = Finding::new(Difference::Added, (note.at, note.node), weight, &note.kind);
+                found.push(Finding { added_note: Some((note.record, note.rank)), ..finding });
             }
         }
         // A major note without a partner is missing, unless its node still makes a note of that kind.
@@ -264,6 +268,7 @@ impl Comparison<'_> {
                     node: None,
                     weight: weight::GAUGE_MOVED,
                     kind: gauge.name.to_owned(),
+                    added_note: None,
                 });
             }
         }

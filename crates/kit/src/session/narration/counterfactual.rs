@@ -9,13 +9,14 @@ use super::compare::{Comparison, Difference, Finding, REQUEST_END};
 use super::observed::ObservedRun;
 use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
+use crate::session::lesson::rows::Rank;
 use crate::session::run::any_run::AnyRun;
 use crate::session::run::mirror::Mirror;
 use crate::session::script::Entry;
 use crate::session::view::fault_labels::short;
 use core::ops::Range;
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, Micros, NodeFault, NodeId};
+use engine::sim::{Input, Micros, NodeFault, NodeId, RecordId};
 
 const STOPS_MAX: usize = 3;
 /// The least weight of the last stop to be chosen. An important finding may come long after the minor ones.
@@ -56,6 +57,8 @@ pub(super) struct Counterfactual {
     first_change: Option<Micros>,
     /// When they first differ in the time or the number of answers or notes.
     first_shift: Option<Micros>,
+    /// The first major note that only the run with the act has, or else the first minor one.
+    pub first_effect: Option<RecordId>,
 }
 
 impl Counterfactual {
@@ -90,6 +93,7 @@ impl Counterfactual {
             moved: Vec::new(),
             first_change: None,
             first_shift: None,
+            first_effect: None,
         }
     }
 
@@ -174,6 +178,8 @@ impl Counterfactual {
         let comparison = Comparison { act: self.act(), with: &self.with, without: &self.without, touched: &touched };
         let (mut findings, first_shift) = (comparison.findings(), comparison.first_shift());
         self.moved = findings.iter().filter(|it| matches!(it.difference, Difference::Moved(..))).cloned().collect();
+        let added_notes = findings.iter().filter(|it| it.at <= until).filter_map(|it| it.added_note);
+        self.first_effect = added_notes.min_by_key(|(id, rank)| (*rank != Rank::Major, *id)).map(|(id, _)| id);
         findings.retain(|finding| {
             finding.at <= until && self.compared_until.is_none_or(|compared_until| finding.at > compared_until.min(now))
         });

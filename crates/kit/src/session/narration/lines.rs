@@ -31,13 +31,13 @@ pub struct Line {
 }
 
 impl Narrator<'_> {
-    /// The line for a fold. Acts from the step `own_from` on are attributed to "You".
-    pub(super) fn line(self, fold: &Fold, own_from: u32) -> Line {
+    /// The line for a fold, which follows the `earlier` ones. Acts from the step `own_from` on are attributed to "You".
+    pub(super) fn line(self, fold: &Fold, earlier: &[Fold], own_from: u32) -> Line {
         let last = fold.last();
         // Fall back to the text of the events table, as when the start of a request is too far back to be found.
         let as_event = || self.run.why(last.record, self.lang).pop().map(|row| row.words);
         Line {
-            sentence: fix_spacing(&self.sentence(fold, own_from).or_else(as_event).unwrap_or_default()),
+            sentence: fix_spacing(&self.sentence(fold, earlier, own_from).or_else(as_event).unwrap_or_default()),
             is_major: fold.topic.is_major,
             is_essential: matches!(fold.topic.kind, Kind::Violation(_) | Kind::LostWrite | Kind::ReusedNumber),
             is_own_request: fold.topic.kind == Kind::OwnRequest,
@@ -48,7 +48,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn sentence(self, fold: &Fold, own_from: u32) -> Option<String> {
+    fn sentence(self, fold: &Fold, earlier: &[Fold], own_from: u32) -> Option<String> {
         let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
         // A line stands at its first event, so that one is its example.
         let (who, first) = (self.list(&fold.nodes), fold.events[0]);
@@ -97,7 +97,7 @@ impl Narrator<'_> {
                 ),
             },
             Kind::Loss if count > 1 => self.losses(fold)?,
-            Kind::Note { .. } if count > 1 => self.notes(fold)?,
+            Kind::Note { .. } if count > 1 => self.notes(fold, earlier)?,
             _ => self.event(last.record)?,
         })
     }
@@ -147,16 +147,22 @@ impl Narrator<'_> {
         ))
     }
 
-    fn notes(self, fold: &Fold) -> Option<String> {
+    fn notes(self, fold: &Fold, earlier: &[Fold]) -> Option<String> {
         let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
         let row = self.run.state.world.note_row(self.run.trace(), last.record, lang)?;
         let (words, name, all) = (row.words, self.full_name(last.node?), self.list(&fold.nodes));
         let has_common_predicate = fold.is_uniform && self.run.has_rows();
+        // An earlier line of the same event may be folded away, and then the count would pass for the total.
+        let is_same = |event: &Event| (event.node, event.words) == (last.node, last.words);
+        let is_continued = || earlier.iter().any(|other| other.topic == fold.topic && is_same(&other.events[0]));
         Some(match (fold.nodes.len(), row.repeated) {
             (1, Some(words)) if count == 2 && words.contains("# times") => {
                 format!("{name} {}.", words.replace("# times", "twice"))
             }
             (1, Some(words)) => say!(lang, "{name} {}.", "{name} {}。", words.replace('#', &count.to_string())),
+            (1, None) if has_common_predicate && is_continued() => {
+                say!(lang, "{name} {words} ({count} more times).", "{name} {words}（又有 {count} 次）。")
+            }
             (1, None) if has_common_predicate => {
                 say!(lang, "{name} {words} ({count} times).", "{name} {words}（共 {count} 次）。")
             }
@@ -168,8 +174,8 @@ impl Narrator<'_> {
             }
             _ => say!(
                 lang,
-                "{} This line stands for {count} such events.",
-                "{}这一行代表 {count} 次同类事件。",
+                "{} It is the first of {count} such events.",
+                "{}这是 {count} 次同类事件中的第一次。",
                 self.event(fold.events[0].record)?
             ),
         })

@@ -15,6 +15,7 @@ const RECORDS_MAX: u32 = 20_000;
 
 /// A note above the rank of a detail. Notes are compared as data, so that no wording changes what is told.
 pub(super) struct Note {
+    pub record: RecordId,
     pub at: Micros,
     pub node: NodeId,
     pub rank: Rank,
@@ -138,7 +139,7 @@ impl ObservedRun {
                 if row.rank > Rank::Detail {
                     let (at, node, values) = (record.at, record.node?, trace.note(id));
                     let kind = values.as_ref().map(Group::kind).unwrap_or_default();
-                    self.notes.push(Note { at, node, rank: row.rank, values, kind });
+                    self.notes.push(Note { record: id, at, node, rank: row.rank, values, kind });
                 }
             }
         }

@@ -26,7 +26,7 @@ enum Place {
 
 #[derive(Copy, Clone)]
 enum Defect {
-    Slow { round_trip: Micros, timeout: Micros },
+    Slow { one_way: Micros, round_trip: Micros, timeout: Micros },
     Lossy { ppm: u32 },
 }
 
@@ -34,7 +34,7 @@ impl Defect {
     /// Orders defects by how much they explain. One of zero is mentioned only if a promise depends on it.
     fn weight(self) -> (u8, u64) {
         match self {
-            Self::Slow { round_trip, timeout } => (2 * u8::from(round_trip > timeout), round_trip.0),
+            Self::Slow { round_trip, timeout, .. } => (2 * u8::from(round_trip > timeout), round_trip.0),
             Self::Lossy { ppm } => (1, ppm.into()),
         }
     }
@@ -45,10 +45,11 @@ fn poor_places(run: &AnyRun) -> Vec<(Place, Defect)> {
     let (network, timeout) = (world.network(), world.timeout());
     let lateness = |id| world.condition(id).map_or(Micros::ZERO, |it| it.slow);
     let mut check = |place, ways: [LinkSettings; 2], late: Micros| {
-        let round_trip = mean_latency(ways[0].latency) + mean_latency(ways[1].latency) + late;
+        let [there, back] = ways.map(|way| mean_latency(way.latency));
+        let (one_way, round_trip) = (there.max(back), there + back + late);
         let slow = timeout
             .filter(|(timeout, trips)| round_trip.0 > timeout.0 / trips)
-            .map(|(timeout, _)| Defect::Slow { round_trip, timeout });
+            .map(|(timeout, _)| Defect::Slow { one_way, round_trip, timeout });
         let ppm = ways[0].loss_ppm.max(ways[1].loss_ppm);
         found.extend(
             slow.into_iter().chain((ppm >= POOR_LOSS_PPM).then_some(Defect::Lossy { ppm })).map(|it| (place, it)),
@@ -87,7 +88,7 @@ fn is_promised_without(run: &AnyRun, poor: &[(Place, Defect)]) -> bool {
 }
 
 impl Narrator<'_> {
-    /// Such as "answers from S3 can take 400 ms, which is longer than the timeout of 300 ms".
+    /// Such as "a round trip to or from S3 can take 400 ms, longer than the timeout of 300 ms".
     fn defect(self, place: Place, defect: Defect) -> String {
         let lang = self.lang;
         let place = match place {
@@ -104,13 +105,18 @@ impl Narrator<'_> {
             }
         };
         match defect {
-            Defect::Slow { round_trip, timeout } => {
-                let (took, limit) = (short(round_trip), short(timeout));
+            Defect::Slow { one_way, round_trip, timeout } => {
+                // Some links carry messages in one direction only, so a round trip is named only where it takes one.
+                let (what, took) = match one_way > timeout {
+                    true => (lang.pick("messages", "消息"), short(one_way)),
+                    false => (lang.pick("a round trip", "一次往返"), short(round_trip)),
+                };
+                let limit = short(timeout);
                 let how = match round_trip > timeout {
                     true => say!(lang, "longer than the timeout of {limit}", "超过了 {limit} 的超时"),
                     false => say!(lang, "a good part of the timeout of {limit}", "占去了 {limit} 超时的不小一部分"),
                 };
-                say!(lang, "answers{place} can take {took}, {how}", "{place}答复可能需要 {took}，{how}")
+                say!(lang, "{what}{place} can take {took}, {how}", "{place}{what}可能需要 {took}，{how}")
             }
             Defect::Lossy { ppm } => {
                 say!(lang, "up to {} % of messages{place} are lost", "{place}消息最多有 {}% 会丢失", percent(ppm))

@@ -87,6 +87,9 @@ impl Narrator<'_> {
     }
 
     fn apart(self, some: &[NodeId], others: &[NodeId]) -> String {
+        if others.len() > 2 && some.len() + others.len() == usize::from(self.run.state.world.node_count()) {
+            return say!(self.lang, "cut {} off from all others", "把 {} 与其他所有节点隔开了", self.list(some));
+        }
         say!(self.lang, "cut {} off from {}", "把 {} 与 {} 隔开了", self.list(some), self.list(others))
     }
 
@@ -191,7 +194,7 @@ impl Narrator<'_> {
             NodeFault::Restart => say!(lang, "restarted {name}", "重启了 {name}"),
             NodeFault::RestartWiped => say!(lang, "restarted {name} with an empty disk", "清空磁盘后重启了 {name}"),
             NodeFault::Pause => say!(lang, "paused {name}", "暂停了 {name}"),
-            NodeFault::Resume => say!(lang, "let {name} go on after its pause", "让暂停的 {name} 继续运行"),
+            NodeFault::Resume => say!(lang, "resumed {name}", "让暂停的 {name} 继续运行"),
             NodeFault::Slow(Micros::ZERO) => {
                 say!(lang, "brought {name} back to full speed", "让 {name} 恢复了正常速度")
             }
