@@ -39,8 +39,8 @@ pub fn tasks() -> Vec<Task<Retry>> {
             goodput_percent(world) < 50
                 => ("under half of the requests are answered: now {} %", "得到答复的请求不到一半：现在是 {} %",
                     goodput_percent(world).min(100));
-            waits OUTLIVED, since it.storm_since => ("both last", "两者持续成立");
-            is_answer(step) => ("then one more request ends", "此后又有一个请求结束");
+            waits OUTLIVED, since it.storm_since => ("both have been true for", "两者持续成立");
+            is_answer(step) => ("after that, the next request ends", "此后的下一个请求结束");
         }),
         task!("shut-out",
             settings: ["variant" = "never-half-opens", "clients" = 1, "ask_every_ms" = 0], |world, step, it: Recovery| {

@@ -43,7 +43,11 @@ fn node_words(staging: &Staging) -> Vec<&str> {
         for piece in plate.facts.iter().flat_map(|fact| &fact.value) {
             match piece {
                 Piece::Words(text) | Piece::Good(text) | Piece::Bad(text) | Piece::Chip(text, _) => words.push(text),
-                Piece::Cells(cells, _) => words.extend(cells.iter().map(|cell| cell.label.as_str())),
+                Piece::Cells(cells, _) => {
+                    words.extend(cells.iter().map(|cell| cell.label.as_str()));
+                    // A challenge's narrow plates have room for one cell, and count the others.
+                    words.extend((cells.len() > 1).then_some(EARLIER_WRITES.word.0));
+                }
                 _ => {}
             }
         }
@@ -53,4 +57,6 @@ fn node_words(staging: &Staging) -> Vec<&str> {
 
 pub const HEARTBEAT: Term =
     Term::new(("heartbeat", "心跳"), ("a message that says “I am alive”", "表示“我还活着”的消息"));
+pub const EARLIER_WRITES: Term =
+    Term::new(("+1", "+1"), ("counts the earlier writes in a log", "日志中更早的写入有几次"));
 pub const LOG: Term = Term::new(("log", "日志"), ("a server's list of writes, in order", "服务器按顺序记下的写入"));

@@ -119,8 +119,10 @@ impl Controller {
                 "接下来的 {span} 内不会有事发生。该你出手了。"
             );
         }
+        let standstill =
+            || say!(lang, "Time stands still until you press a button.", "在你按下按钮之前，时间是静止的。");
         if !self.attempt.can_undo() {
-            return say!(lang, "Time stands still until you press a button.", "在你按下按钮之前，时间是静止的。");
+            return standstill();
         }
         let elapsed_s = decimal(self.attempt.elapsed().0 as f64 / 1e6, 1);
         let clock = self
@@ -129,7 +131,8 @@ impl Controller {
             .pace
             .step
             .map(|_| say!(lang, "Time passed: {elapsed_s} s.", "已过去 {elapsed_s} s。"));
-        Vec::from_iter(clock.into_iter().chain(self.attempt.news(NEWS_MAX, lang))).join(lang.pick(" ", ""))
+        let news = Vec::from_iter(clock.into_iter().chain(self.attempt.news(NEWS_MAX, lang))).join(lang.pick(" ", ""));
+        if news.is_empty() && !self.attempt.is_solved() { standstill() } else { news }
     }
 
     /// What the technical terms on the screen mean.

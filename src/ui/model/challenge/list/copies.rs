@@ -2,7 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
-use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, Term};
+use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
@@ -31,6 +31,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             "主节点把写入记进日志，答复“已写入”，过后才复制给备节点。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
         ),
         terms: &[
+            EARLIER_WRITES,
             HEARTBEAT,
             Term::new(("spare", "备用"), ("a server that has no part in the view", "不在视图里的服务器")),
             LOG,

@@ -2,7 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
-use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, Term};
+use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
@@ -22,11 +22,15 @@ const FOLLOWER: Term = Term::new(
 );
 const RAFT_TERMS: &[Term] = &[
     Term::new(("t1", "t1"), ("written in term 1", "写于任期 1")),
+    EARLIER_WRITES,
     Term::new(
         ("commit", "提交"),
         ("to make a write final, once two logs have it", "两份日志都记下一次写入后，让它最终生效"),
     ),
-    Term::new(("entry", "条目"), ("one write in a log", "日志里的一次写入")),
+    Term::new(
+        ("entry", "条目"),
+        ("a write in a log, dashed until known to be final", "日志里的一次写入；确知已生效之前画成虚线"),
+    ),
     Term::new(("append", "追加"), ("asks a follower to add a write to its log", "请跟随者把写入加进它的日志")),
     CANDIDATE,
     HEARTBEAT,
@@ -58,8 +62,8 @@ pub static CHALLENGES: [Challenge; 5] = [
         best_moves: 2,
         title: ("The backup decides alone", "备节点自作主张"),
         system: (
-            "L is the referee: its “view” says which server is the primary, and may let one go on alone. This backup takes over without asking L when the primary is silent. Clients are never cut off.",
-            "L 是裁判：它的“视图”规定谁是主节点，也可以让一台服务器单独工作。这个备节点只要听不到主节点，不问 L 就自己接手。客户端不会被隔离。",
+            "L is the referee: its “view” names the primary. If L hears only one server, that one goes on alone. This backup takes over without asking L when the primary is silent. Clients are never cut off.",
+            "L 是裁判：它的“视图”规定谁是主节点。如果 L 只听得到一台服务器，就由那台单独工作。这个备节点只要听不到主节点，不问 L 就自己接手。客户端不会被隔离。",
         ),
         terms: &[
             Term::new(
@@ -69,6 +73,7 @@ pub static CHALLENGES: [Challenge; 5] = [
                     "答复写入，并把它复制给备节点的服务器",
                 ),
             ),
+            EARLIER_WRITES,
             HEARTBEAT,
             LOG,
         ],
@@ -99,8 +104,8 @@ pub static CHALLENGES: [Challenge; 5] = [
                 ("no rival primaries answer", "没有两个主节点各自答复"),
             ],
             system: (
-                "L is the referee: its “view” says which server is the primary, and may let one go on alone. This backup takes over only when L says so.",
-                "L 是裁判：它的“视图”规定谁是主节点，也可以让一台服务器单独工作。这个备节点只在 L 发话时才接手。",
+                "L is the referee: its “view” names the primary. If L hears only one server, that one goes on alone. This backup takes over only when L says so.",
+                "L 是裁判：它的“视图”规定谁是主节点。如果 L 只听得到一台服务器，就由那台单独工作。这个备节点只在 L 发话时才接手。",
             ),
             event: Some("View service L announces"),
             settles_in: Micros::from_s(2),

@@ -273,8 +273,8 @@ pub static CHALLENGES: [Challenge; 4] = [
         }),
         evidence: None,
         flaw: (
-            "The worker's lock expired while it was paused. It had checked the lock before the pause, so it still sent its write, and the storage did not stop it.",
-            "工作节点暂停期间，它的锁过期了。它在暂停前已经检查过锁，所以照样发出了写入，存储也没有拦住它。",
+            "The worker's lock expired while it was paused. It had checked the lock before the pause, so it sent its write before it noticed. The storage did not stop it.",
+            "工作节点暂停期间，它的锁过期了。它在暂停前已经检查过锁，所以还没察觉就发出了写入。存储也没有拦住它。",
         ),
         remedy: (
             "Let the storage remember the highest token that it has seen, and refuse lower ones. No check by the worker can do this, since a pause can follow any check.",
