@@ -162,6 +162,16 @@ fn a_short_account_shows_what_the_fault_has_changed_and_not_what_would_have_happ
 }
 
 #[test]
+fn a_short_account_keeps_the_end_of_ones_request_or_the_request_while_it_waits() {
+    let mut run = open("retry", &[]);
+    act(&mut *run, "latency all fixed 900ms; request C1 pay 5");
+    assert_contains_in_order(&key_lines(&mut *run, 10_000), &["charges 5", "request “pay 5” ends with"]);
+    let mut run = raft_with_leader();
+    act(&mut *run, "crash S1; crash S2; crash S5; request C1 put x 1");
+    assert_contains_in_order(&key_lines(&mut *run, 1_000), &["You gave Client C1", "election"]);
+}
+
+#[test]
 fn a_count_of_repeats_does_not_pass_for_the_total_if_an_earlier_line_has_more() {
     let mut run = open("retry", &[]);
     act(&mut *run, "latency S-C1 fixed 900ms; request C1 pay 5");

@@ -49,8 +49,9 @@ pub struct Chapter {
 
 impl Chapter {
     /// Which lines are shown before the reader asks for all: violations, lost writes, the lines of `credited` events,
-    /// and the latest major line. If nothing in the chapter is credited, the line of the fault's `first_effect` is
-    /// shown, or else the first major line. No line repeats the summary. See [`Report`](super::report::Report).
+    /// and the end of the reader's last request, or else the latest major line. If nothing in the chapter is credited,
+    /// the line of the fault's `first_effect` is shown, or else the first major line. No line repeats the summary.
+    /// The arguments come from a [`Report`](super::report::Report).
     pub fn key_lines(&self, credited: &[RecordId], first_effect: Option<RecordId>) -> Vec<bool> {
         let is_credited = |line: &Line| credited.iter().any(|id| line.records.binary_search(id).is_ok());
         let is_new = |line: &Line| !self.summarised_steps.contains(&line.step);
@@ -58,14 +59,17 @@ impl Chapter {
         let has_cause = !self.summary.is_empty() || self.lines.iter().any(|line| is_credited(line));
         let effect = first_effect.and_then(|id| self.lines.iter().position(|it| it.records.binary_search(&id).is_ok()));
         let first_major = self.lines.iter().position(|line| line.is_major).filter(|_| !has_cause && effect.is_none());
-        let latest = self.lines.iter().rposition(|line| line.is_major).filter(|index| is_new(&self.lines[*index]));
+        let own_end = self.lines.iter().rposition(|line| line.is_own_end);
+        let latest = own_end.or(self.lines.iter().rposition(|line| line.is_major));
+        let latest = latest.filter(|index| is_new(&self.lines[*index]));
         [effect.filter(|_| !has_cause), first_major, latest]
             .into_iter()
             .flatten()
             .for_each(|index| is_key[index] = true);
-        // The reader's request is shown while it has had no effect, and where an earlier event would seem to be its.
+        // The reader's request is shown while it has not ended, and where an earlier event would seem to be its.
         if let Some(request) = self.lines.iter().rposition(|line| line.is_own_request) {
-            is_key[request] |= !is_key[request..].contains(&true) || first_major.is_some_and(|first| first < request);
+            is_key[request] |=
+                own_end.is_none_or(|end| end < request) || first_major.is_some_and(|first| first < request);
         }
         is_key
     }
@@ -231,7 +235,7 @@ impl Account {
                     |it: &OwnRequest| it.client == client && it.begun.is_some_and(|(_, number)| number == op);
                 let (is_own, words) = (self.requests.iter().any(is_same_request), english.reply(record.id));
                 let name = without_digits(words.as_deref().unwrap_or_default());
-                (Topic { kind: if is_own { Kind::Single } else { Kind::End }, name, is_major: is_own }, words)
+                (Topic { kind: if is_own { Kind::OwnEnd } else { Kind::End }, name, is_major: is_own }, words)
             }
             AnyEvent::MessageEnd { lost: Some(_), .. } => {
                 // Losses fold if the type of message and the reason are the same.

@@ -20,7 +20,9 @@ const LOAD_LINES: usize = 20;
 pub(super) enum Kind {
     /// A request by the learner.
     OwnRequest,
-    /// An event that is never folded: the end of one's own request, or what a fault does to a message or a write.
+    /// The end of such a request.
+    OwnEnd,
+    /// Another event that is never folded: what a fault does to a message or a write.
     Single,
     /// The property with this index is violated.
     Violation(usize),
@@ -107,7 +109,7 @@ impl Fold {
 /// Adds an event to the lines of a chapter. A run with many nodes counts as being under load.
 pub(super) fn add(folds: &mut Vec<Fold>, topic: Topic, event: Event, has_many_nodes: bool) {
     let index = match topic.kind {
-        Kind::OwnRequest | Kind::Single | Kind::LostWrite | Kind::Violation(_) => None,
+        Kind::OwnRequest | Kind::OwnEnd | Kind::Single | Kind::LostWrite | Kind::Violation(_) => None,
         Kind::Loss | Kind::ReusedNumber => folds.iter().position(|fold| fold.topic == topic),
         Kind::Request | Kind::End | Kind::Note { .. } => {
             let turning_point = folds.iter().rposition(|fold| fold.is_turning_point).unwrap_or(0);

@@ -20,6 +20,8 @@ pub struct Line {
     pub is_essential: bool,
     /// Whether it is a request of the script.
     pub is_own_request: bool,
+    /// Whether it is the end of such a request.
+    pub(super) is_own_end: bool,
     /// Its events, in order.
     pub records: Vec<RecordId>,
     /// The time of its first event.
@@ -41,6 +43,7 @@ impl Narrator<'_> {
             is_major: fold.topic.is_major,
             is_essential: matches!(fold.topic.kind, Kind::Violation(_) | Kind::LostWrite | Kind::ReusedNumber),
             is_own_request: fold.topic.kind == Kind::OwnRequest,
+            is_own_end: fold.topic.kind == Kind::OwnEnd,
             records: fold.events.iter().map(|event| event.record).collect(),
             at: fold.events[0].at,
             step: if fold.topic.kind == Kind::Loss { fold.events[0].step } else { last.step },

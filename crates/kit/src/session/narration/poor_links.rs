@@ -88,7 +88,7 @@ fn is_promised_without(run: &AnyRun, poor: &[(Place, Defect)]) -> bool {
 }
 
 impl Narrator<'_> {
-    /// Such as "a round trip to or from S3 can take 400 ms, longer than the timeout of 300 ms".
+    /// Such as "a round trip to or from S3 can take 400 ms, longer than one of the timeouts (300 ms)".
     fn defect(self, place: Place, defect: Defect) -> String {
         let lang = self.lang;
         let place = match place {
@@ -113,8 +113,12 @@ impl Narrator<'_> {
                 };
                 let limit = short(timeout);
                 let how = match round_trip > timeout {
-                    true => say!(lang, "longer than the timeout of {limit}", "超过了 {limit} 的超时"),
-                    false => say!(lang, "a good part of the timeout of {limit}", "占去了 {limit} 超时的不小一部分"),
+                    true => say!(lang, "longer than one of the timeouts ({limit})", "超过了其中一项超时（{limit}）"),
+                    false => say!(
+                        lang,
+                        "a good part of one of the timeouts ({limit})",
+                        "占去了其中一项超时（{limit}）的不小一部分"
+                    ),
                 };
                 say!(lang, "{what}{place} can take {took}, {how}", "{place}{what}可能需要 {took}，{how}")
             }

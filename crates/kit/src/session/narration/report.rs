@@ -62,7 +62,8 @@ pub struct Report {
     pub credited_step: Option<u32>,
     /// Sentences on those that came before the first act, and so are in no chapter.
     pub earlier: Vec<String>,
-    /// The first event that would not have happened without the act, a major one if there is any. It may be yet to come.
+    /// The first event that would not have happened without the fault or repair, a major one if there is any. It may
+    /// be yet to come.
     pub first_effect: Option<RecordId>,
     /// How the clients' latest request since the last act has ended, or that it has not.
     pub request: Option<String>,
@@ -145,7 +146,7 @@ impl Narration {
             credited_step: credited.first().and_then(|id| Some(AnyRun::of(run)?.trace().head(*id)?.step)),
             earlier: all_acts().last().map(|first| before_step(run, &credited, first.step(), lang)).unwrap_or_default(),
             credited,
-            first_effect: main.first_effect,
+            first_effect: main.first_effect.filter(|_| !matches!(act.first(), Input::Request(..))),
             request: AnyRun::of(run).and_then(|run| latest_request(run, last.act().step(), lang)),
             touched: struck.chain(main.affected(known_until)).chain(last.affected(known_until)).collect(),
             flags: flags(all_acts(), &[], lang),
