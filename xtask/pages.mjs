@@ -103,6 +103,15 @@ function inOrder(tall) {
   // What a closed dropdown holds comes with a later chunk, and may or may not be there yet.
   for (const panel of body.querySelectorAll('.dropdown__panel')) panel.replaceChildren();
   for (const styled of body.querySelectorAll('[style]')) styled.removeAttribute('style');
+  // Fractions of a pixel on the stage compress badly. Small numbers stay, since pictograms are drawn on a fine grid.
+  const fractional = /(?<![\d.])([3-9]\d|\d{3,})\.\d+(?![\d.])/g;
+  for (const shape of body.querySelectorAll('.stage svg *')) {
+    for (const name of ['d', 'x', 'y', 'cx', 'cy', 'width', 'height', 'transform'].filter((it) => shape.hasAttribute(it))) {
+      shape.setAttribute(name, shape.getAttribute(name).replace(fractional, (number) => String(Math.round(Number(number)))));
+    }
+  }
+  // Only browsers that cannot run the app give an icon the focus.
+  for (const icon of body.querySelectorAll('[focusable]')) icon.removeAttribute('focusable');
   return body.innerHTML;
 }
 

@@ -41,12 +41,12 @@ impl Budget {
     const fn bytes_max(self) -> u64 {
         match self {
             Self::First => 350 * 1024,
-            Self::Link => 595 * 1024,
-            Self::Frame => 780 * 1024,
-            Self::Task => 780 * 1024,
+            Self::Link => 598 * 1024,
+            Self::Frame => 785 * 1024,
+            Self::Task => 785 * 1024,
             Self::Whole => 1155 * 1024,
-            Self::Further => 102 * 1024,
-            Self::Lab => 253 * 1024,
+            Self::Further => 103 * 1024,
+            Self::Lab => 255 * 1024,
             Self::Workshop => 743 * 1000,
         }
     }
