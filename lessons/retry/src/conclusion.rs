@@ -143,13 +143,13 @@ fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<Conclusio
         let holds = match kept.len() {
             1 => say!(
                 lang,
-                "The client got no receipt, so the backup holds a payment, and sends it until one comes.",
-                "客户端没有拿到收据，所以备用节点保存着一笔付款，会不断转交，直到收到收据。"
+                "The client got no receipt in time, so the backup holds a payment, and sends it until one comes.",
+                "客户端没有及时等到收据，所以备用节点保存着一笔付款，会不断转交，直到收到收据。"
             ),
             count => say!(
                 lang,
-                "The client got no receipts, so the backup holds {count} payments, and sends each until one comes.",
-                "客户端没有拿到收据，所以备用节点保存着 {count} 笔付款，会不断转交，直到每笔都收到收据。"
+                "The client got no receipts in time, so the backup holds {count} payments, and sends each until one comes.",
+                "客户端没有及时等到收据，所以备用节点保存着 {count} 笔付款，会不断转交，直到每笔都收到收据。"
             ),
         };
         let charge = Payment::of(aftermath, oldest.id.sequence).unnoticed_charge(lang);
