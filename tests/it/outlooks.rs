@@ -1,11 +1,12 @@
 //! An outlook that promises progress must be kept, and one that denies it must hold. Each lesson gets random lasting
 //! faults. Then its clients send requests, and the history is judged without regard to the outlook.
 
+use crate::free_play::{self, act, raft_with_leader, report_after, wait};
 use kit::session::{Operation, Outcome, Params, Playable, Progress, Returned, mean_latency};
 use netsplit::i18n::Lang;
 use netsplit::lessons::{self, Entry};
 use netsplit::session::Session;
-use netsplit::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, Random};
+use netsplit::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, Random};
 use testkit::seeds::seeds;
 
 const RUNS: u64 = 600;
@@ -112,7 +113,9 @@ pub fn lasting_fault(run: &dyn Session, random: &mut Random) -> Vec<Input> {
         3 => vec![Input::Cut(one, other)],
         4 => vec![Input::Cut(one, other), Input::Cut(other, one)],
         5 => {
-            let (some, others): (Vec<NodeId>, _) = nodes.iter().partition(|_| random.below(2) == 0);
+            let keeps_clients = random.below(2) == 0;
+            let divided = run.nodes().into_iter().filter(|(.., is_server)| *is_server || !keeps_clients);
+            let (some, others) = divided.map(|(id, ..)| id).partition(|_| random.below(2) == 0);
             vec![Input::Partition(vec![some, others])]
         }
         6 | 7 => vec![Input::node(one, NodeFault::Slow(delay))],
@@ -172,6 +175,50 @@ fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
     let is_true = success.is_some() == (outlook.progress == Progress::Promised);
     let id = entry.about.id;
     (outlook.progress, (!is_true).then(|| format!("{id} {seed}: “{}”, but {success:?}: {link}", outlook.sentence)))
+}
+
+#[test]
+fn raft_tells_when_redirects_keep_its_client_from_the_new_leader() {
+    let mut loops = 0;
+    for (follower, others) in [("S1", "S2,S3,S4"), ("S2", "S1,S3,S4"), ("S3", "S1,S2,S4"), ("S4", "S1,S2,S3")] {
+        let mut run = raft_with_leader();
+        act(&mut *run, "request C1 put x 1");
+        wait(&mut *run, 200);
+        act(&mut *run, &format!("partition S5,{follower} | {others}"));
+        let now = report_after(&mut *run, 1_000).conclusion.unwrap();
+        act(&mut *run, "request C1 put x 2");
+        wait(&mut *run, 10_000);
+        let is_answered = matches!(run.history(1, Lang::En)[0].outcome, Outcome::Answered(_));
+        let detour = format!("C1 tries {follower}, which sends it back to S5.");
+        assert_eq!(now.ends_with(&detour), !is_answered, "{now}");
+        loops += usize::from(!is_answered);
+    }
+    assert_eq!(loops, 1);
+}
+
+/// Random faults meet each of these less than once in 600 runs. A row has a lesson, its mode, acts with the
+/// milliseconds that pass after each, and the words with which the outlook qualifies itself.
+#[test]
+fn an_outlook_names_a_rare_obstacle_and_states_no_progress() {
+    let check = |lesson, mode: Option<i64>, acts: &[(&str, u64)], expected| {
+        let mut run = free_play::open(lesson, mode.map(|it| ("mode", it)).as_slice());
+        wait(&mut *run, 2_000);
+        for (script, ms) in acts {
+            act(&mut *run, script);
+            wait(&mut *run, *ms);
+        }
+        let outlook = kit::session::outlook(&*run, Lang::En).unwrap();
+        assert!(outlook.sentence.contains(expected) && outlook.progress == Progress::Unstated, "{outlook:?}");
+    };
+    let (multi_paxos, write_ahead_log) = (Some(1), Some(2));
+    check("raft", None, &[("cut C1-S2; cut S5-S4", 0)], "the next leader may be one that C1 cannot reach");
+    let split = [("request C1 get x", 300), ("partition S5,S1 | S2,S3,S4", 1_000)];
+    check("paxos", multi_paxos, &split, "C1 cannot find it");
+    check("message-log", None, &[("cut B1>K", 0)], "K does not hear it");
+    check("message-log", None, &[("partition K | B1,B2,B3,P", 3_000)], "P and the old leader, B1, have not learned");
+    check("locks", None, &[("slow W1 6s", 0)], "W1 can ask for the lock but gets grants late");
+    check("cache", None, &[("request A1 read", 160), ("crash DB", 0)], "unless the price that it last gave out");
+    check("checkpoint-rollback", write_ahead_log, &[("slow D 1200ms", 0)], "so that is not certain");
 }
 
 #[test]

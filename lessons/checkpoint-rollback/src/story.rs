@@ -9,7 +9,7 @@ use super::bank::{C1, C2, P1, Sim, is_working, only_client, process};
 use super::{CheckpointLesson as This, experiments, tasks};
 use crate::protocol::{Bank, Load, Message, Mode, Request, Transfer};
 use engine::i18n::Lang;
-use engine::sim::{Input, NodeId};
+use engine::sim::{Input, Micros, NodeId};
 use kit::ask;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
@@ -22,6 +22,10 @@ impl Teaching for This {
     kit::teaching!([domino, snapshots, wal], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn timeout(bank: &Bank) -> Option<Micros> {
+        // Only the database's clients give up.
+        (bank.mode == Mode::Wal).then(|| bank.client_timeout())
+    }
     fn outlook(world: &Sim, lang: Lang) -> Option<Outlook> {
         Some(crate::outlook::outlook(world, lang))
     }

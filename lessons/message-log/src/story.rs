@@ -15,7 +15,7 @@ use engine::sim::{Input, Micros, NodeFault, NodeId, Power};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::{Aftermath, Conclusion, Outlook, Teaching};
-use kit::{YES, ask, can_talk, is_awake, is_down, noted};
+use kit::{YES, ask, can_deliver, can_talk, is_awake, is_down, noted};
 
 type Script = kit::session::story::Script<MessageLog>;
 type Card = kit::session::story::Card<MessageLog>;
@@ -35,17 +35,18 @@ impl Teaching for This {
     }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         let Some(leader) = view(world).leader else {
-            let sentence =
-                say!(lang, "No broker leads, so new records have to wait.", "没有领导者，新的记录只能等待。");
-            return Some(Outlook::new(Some(world.protocol().controller()), sentence));
+            return Some(Outlook::new(Some(world.protocol().controller()), leaderless_outlook(world, lang)));
         };
         let (protocol, in_sync) = (world.protocol(), view(world).in_sync);
         let reaches_all = in_sync.ids().chain([protocol.producer()]).all(|id| can_talk(world, leader, id));
-        let outlook = Outlook::new(Some(leader), leader_outlook(world, leader, lang));
-        Some(
-            outlook
-                .promising_if(reaches_all && can_find_leader(world, leader) && in_sync.count() >= protocol.min_in_sync),
-        )
+        let can_confirm = reaches_all && can_find_leader(world, leader) && in_sync.count() >= protocol.min_in_sync;
+        let controller = protocol.controller();
+        let is_unheard = can_confirm && is_awake(world, controller) && !can_deliver(world, leader, controller);
+        let mut sentence = leader_outlook(world, leader, lang);
+        if is_unheard {
+            sentence += lang.pick(" But K does not hear it, and will depose it.", "但 K 听不到它，将会撤换它。");
+        }
+        Some(Outlook::new(Some(leader), sentence).promising_if(can_confirm && !is_unheard))
     }
     fn requests(world: &World) -> Vec<(NodeId, Request)> {
         vec![(world.protocol().producer(), Request::Send)]
@@ -57,6 +58,21 @@ fn can_find_leader(world: &World, leader: NodeId) -> bool {
     let protocol = world.protocol();
     producer(world).is_some_and(|it| it.view.leader == Some(leader))
         || can_talk(world, protocol.controller(), protocol.producer())
+}
+
+/// What happens to new records while the controller's view has no leader.
+fn leaderless_outlook(world: &World, lang: Lang) -> String {
+    let still_serves =
+        |id: &NodeId| disk(world, *id).view.leader == Some(*id) && can_talk(world, *id, world.protocol().producer());
+    match producer(world).and_then(|it| it.view.leader).filter(still_serves) {
+        Some(old) => say!(
+            lang,
+            "K counts no broker as the leader, but P and the old leader, {}, have not learned that.",
+            "K 认为现在没有领导者，但 P 和旧领导者 {} 还不知道。",
+            broker(old)
+        ),
+        None => say!(lang, "No broker leads, so new records have to wait.", "没有领导者，新的记录只能等待。"),
+    }
 }
 
 fn leader_outlook(world: &World, leader: NodeId, lang: Lang) -> String {

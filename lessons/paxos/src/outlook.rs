@@ -3,6 +3,7 @@
 //! `Mode::Single` chooses one value; `Mode::Multi` has a leader and chooses a sequence of commands. `can_deliver` tests
 //! a link in one direction, and `can_talk` in both.
 
+use crate::PaxosLesson;
 use crate::protocol::{FIRST_INSTANCE, Message, Mode, Paxos, Roles, Variant, Vote};
 use crate::story::{chosen, leads};
 use crate::view::{name, names, value_words};
@@ -58,7 +59,14 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
         if !apart.is_empty() {
             sentence += &say!(lang, " But {} cannot talk with it.", "但 {} 无法与它通信。", names(paxos, &apart, lang));
         }
-        return Outlook::new(Some(id), sentence).promising_if(apart.len() < paxos.client_ids().count());
+        let turns_to = |id| {
+            let node = world.node(id)?;
+            node.client().map(|client| client.server).or_else(|| node.machine()?.leader)
+        };
+        let obstacle = kit::client_obstacle::<PaxosLesson>(world, id, &turns_to, lang);
+        let is_promised = obstacle.is_none() && apart.len() < paxos.client_ids().count();
+        sentence.extend(obstacle);
+        return Outlook::new(Some(id), sentence).promising_if(is_promised);
     }
     let need = promises.max(votes);
     let with_quorum: Vec<NodeId> = paxos.proposers().filter(|id| reach(*id) >= need).collect();

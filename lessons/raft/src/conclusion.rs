@@ -6,7 +6,7 @@
 //! Each `explain_*` function looks in the records for one course of events, and returns `None` if it did not happen. A
 //! request is identified by its client and its sequence number.
 
-use crate::outlook::{Reach, best_connected, can_talk, outlook};
+use crate::outlook::{Reach, best_connected, can_talk, client_obstacle, outlook};
 use crate::protocol::{Message, Note, Raft, Reply};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
@@ -24,6 +24,9 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> Conclusion {
     let Some((leader, Reach { reached, all })) = best_connected(world, &|id| leads(world, id)).filter(serves) else {
         return explain_failed_elections(aftermath, lang).unwrap_or_else(|| outlook(world, lang).sentence.into());
     };
+    if client_obstacle(world, leader, lang).is_some() {
+        return outlook(world, lang).sentence.into();
+    }
     let majority = all / 2 + 1;
     if let Some(sentence) = explain_replaced_entry(aftermath, leader, lang)
         .or_else(|| explain_dropped_message(aftermath, leader, (majority, all), lang))

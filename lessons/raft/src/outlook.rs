@@ -58,6 +58,17 @@ fn prevents_elections(world: &World<Raft>, leader: NodeId) -> bool {
     !raft.check_quorum && others.all(|id| is_open(world, leader, id) && term(id) <= term(leader))
 }
 
+/// Why no client that reaches this server, the leader or a candidate, is sure to be served.
+pub fn client_obstacle(world: &World<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
+    let turns_to = |id| {
+        let node = world.node(id)?;
+        // With this option, an old leader is about to step down.
+        let will_stay = |it: &NodeId| *it == leader || !world.protocol().check_quorum;
+        node.client().map(|client| client.server).or_else(|| node.server()?.leader.filter(will_stay))
+    };
+    kit::client_obstacle::<RaftLesson>(world, leader, &turns_to, lang)
+}
+
 /// The best connected of the running, eligible servers. Reaching a majority counts first, then being the current
 /// leader, then the number of members reached.
 pub fn best_connected(world: &World<Raft>, is_eligible: &dyn Fn(NodeId) -> bool) -> Option<(NodeId, Reach)> {
@@ -124,9 +135,11 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
             ),
         };
     }
-    Outlook::new(leader.map(|(id, _)| id), sentence)
-        .promising_if(able.is_some_and(|(id, _)| serves(id)))
-        .denying_if(able.is_none())
+    let obstacle = able.and_then(|(id, _)| client_obstacle(world, id, lang));
+    let is_promised = obstacle.is_none() && able.is_some_and(|(id, _)| serves(id));
+    // Before an election, the sentence says only that somebody can win.
+    sentence.extend(obstacle.filter(|_| leader.is_some_and(|(_, reach)| reach.is_majority())));
+    Outlook::new(leader.map(|(id, _)| id), sentence).promising_if(is_promised).denying_if(able.is_none())
 }
 
 /// The label of one side of a partition: how many members run there. If the side has a leader, its log says who the

@@ -62,7 +62,8 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
         };
     }
     // Modules that wear out need their repairs.
-    let can_last = plant.wear.is_none() || plant.module_ids().any(|id| can_talk(world, id, plant.workshop()));
+    let is_maintained = |id: &NodeId| can_talk(world, *id, front) && can_talk(world, *id, plant.workshop());
+    let can_last = plant.wear.is_none() || plant.module_ids().filter(is_maintained).count() >= needed.into();
     let has_client = plant.clients().into_iter().any(|id| can_talk(world, id, front));
     let has_enough = match plant.is_standby {
         true => {

@@ -13,6 +13,7 @@ mod odds;
 mod options;
 mod phrases;
 mod records;
+mod redirects;
 mod request_numbers;
 mod row_tables;
 mod rows;
@@ -39,6 +40,7 @@ pub use monitors::{
 pub use odds::{at_least, choose, exactly};
 pub use options::{node_option_index, node_options, running};
 pub use records::{answers, inputs, runs_at_full_speed, sent};
+pub use redirects::client_obstacle;
 pub use request_numbers::RequestNumbers;
 pub use rows::{NOBODY, blank, count_as_u32, disk_row, down, joined, key_of, memory_row, row, timer_arc};
 pub(crate) use settings::is_same;

@@ -83,12 +83,17 @@ impl Bank {
         if let Some(server) = self.server_of(request) {
             cx.send(server, Message::Ask(node.op, request));
         }
+        cx.arm(Timer::Retry, self.client_timeout());
+    }
+
+    /// How long a client waits before it asks again.
+    pub(crate) fn client_timeout(&self) -> Micros {
         // A transfer takes three steps and a flush, and may first have to wait for the other client's transfer.
         let service = match self.mode {
             Mode::Wal => Micros(6 * self.step.0 + 2 * self.flush.0),
             _ => Micros::ZERO,
         };
-        cx.arm(Timer::Retry, self.resend + service);
+        self.resend + service
     }
 }
 
