@@ -133,6 +133,9 @@ fn log(disk: &Disk, lang: Lang) -> Fact {
 /// What a server knows of the other copies of its log.
 fn state(server: &PrimaryBackup, node: &Replica, disk: &Disk, lang: Lang) -> Piece {
     let answers_early = server.wait == Wait::None || server.variants.has(Variant::AckEarly);
+    let lacks_an_ack =
+        || disk.seen.members.iter().skip(1).any(|id| node.held.get(id).is_none_or(|held| *held < disk.last()));
+    let took_majority = server.variants.has(Variant::MajorityEnough) && lacks_an_ack();
     let lacks_log_of_view = disk.seen.members.is_empty() || disk.sync != disk.seen.number;
     let stopped_waiting_for_backups = node.waived == disk.last();
     let (en, zh) = if lacks_log_of_view {
@@ -143,8 +146,11 @@ fn state(server: &PrimaryBackup, node: &Replica, disk: &Disk, lang: Lang) -> Pie
         ("no backup", "没有备份")
     } else if disk.log.is_empty() {
         ("ready", "已就绪")
-    } else if node.serves.is_some() && (answers_early || stopped_waiting_for_backups) {
+    } else if node.serves.is_some() && (answers_early || stopped_waiting_for_backups || took_majority) {
         ("did not wait", "没有等备份")
+    } else if node.serves.is_none() && server.mode != Mode::Chain {
+        // A backup knows neither of newer writes, nor whether the primary has waited for the other backups.
+        ("stored", "已保存")
     } else {
         return Piece::Good(say!(lang, "all have it", "大家都有了"));
     };
