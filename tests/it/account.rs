@@ -200,6 +200,19 @@ fn now_names_the_step_that_the_outcome_turns_on() {
 }
 
 #[test]
+fn now_tells_from_whom_a_bank_has_the_decision_of_a_crashed_coordinator() {
+    for (acts, expected) in [("crash T", "T had already sent it"), ("cut T>B2; crash T", "B1 told it the outcome")] {
+        let mut run = open("transactions", &[]);
+        act(&mut *run, "request C1 move 10 1>2");
+        // T has sent its decision, and no bank has it yet.
+        wait(&mut *run, 65);
+        act(&mut *run, acts);
+        let now = report_after(&mut *run, 2_000).conclusion.unwrap();
+        assert_contains_in_order(&now, &["B2 is not in doubt", expected, "T is down"]);
+    }
+}
+
+#[test]
 fn a_cause_from_before_the_first_act_is_told_with_the_conclusion() {
     let mut run = open("retry", &[]);
     act(&mut *run, "every 10s: request C1 pay 5");

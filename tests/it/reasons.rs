@@ -135,6 +135,15 @@ const RULES: &[Rule] = &[
         let written = format!("{} is written", it.subject());
         Some(second.words.contains(&written) && it.until(repeat, &["lost from", &written]).count() > 0)
     }),
+    ("transactions", "is not in doubt, because", |it| {
+        let decision = it.credits(&[&format!("{}: ", it.subject())])?;
+        let arrival = &it.rows[decision.cause?.0 as usize].words;
+        let is_from_sender = arrival.starts_with(&format!("{} receives from {}:", it.subject(), it.said("because ")));
+        Some(
+            is_from_sender
+                && ["commit", "abort"].iter().any(|word| arrival.contains(word) && decision.words.contains(word)),
+        )
+    }),
     ("pbft", "became the primary", |it| {
         let view = format!("view {}", it.said("asked for view "));
         let (proposal, words) = (it.credits(&[it.subject(), "proposes", &view])?, ["asks for", &view]);

@@ -3,6 +3,7 @@
 // The unit tests run natively only.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+mod conclusion;
 mod experiments;
 mod history;
 mod outlook;

@@ -7,11 +7,16 @@ use engine::sim::NodeId;
 use kit::session::Outlook;
 use kit::{can_talk, is_awake, joined};
 
+/// What cannot happen while T does not run.
+pub fn without_coordinator(world: &World, lang: Lang) -> String {
+    let state =
+        if coordinator_is_down(world) { lang.pick("down", "已宕机") } else { lang.pick("paused", "已暂停") };
+    say!(lang, "T is {state}, so no transfer can begin.", "T {state}，无法开始转账。")
+}
+
 pub fn outlook(world: &World, lang: Lang) -> Outlook {
     let (protocol, coordinator_id) = (world.protocol(), coordinator(world));
     if !is_awake(world, coordinator_id) {
-        let state =
-            if coordinator_is_down(world) { lang.pick("down", "已宕机") } else { lang.pick("paused", "已暂停") };
         let effect = match protocol.mode {
             Mode::TwoPhase if protocol.help => {
                 lang.pick("A bank in doubt can ask only the other banks.", "存疑的银行只能询问其他银行。")
@@ -23,11 +28,8 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
             ),
             Mode::Saga => lang.pick("An unfinished saga has to wait for it.", "未结束的 Saga 只能等它。"),
         };
-        return Outlook::new(
-            Some(coordinator_id),
-            say!(lang, "T is {state}, so no transfer can begin. {effect}", "T {state}，无法开始转账。{effect}"),
-        )
-        .denying_if(true);
+        return Outlook::new(Some(coordinator_id), without_coordinator(world, lang) + lang.pick(" ", "") + effect)
+            .denying_if(true);
     }
     let names_of_banks = |is: &dyn Fn(NodeId) -> bool| {
         joined(banks(world).filter(|id| is(*id)).map(|id| format!("B{id}")), lang.pick(", ", "、"))

@@ -16,7 +16,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Seen, Teaching};
 use kit::{ask, crash_role, crashed, everybody_runs};
 
 type Script = kit::session::story::Script<Transactions>;
@@ -35,6 +35,9 @@ impl Teaching for This {
     kit::teaching!([two_phase, three_phase, saga], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
+        crate::conclusion::conclusion(aftermath, lang)
+    }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.step_timeout)
     }
