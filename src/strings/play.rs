@@ -48,7 +48,7 @@ tables! {
     idle: "Nothing more happens by itself. Send a request, break something, or repair a fault.", "现在不会自行发生任何事。请发一个请求、制造故障，或修复故障。";
     still_true: "Still true:", "仍然成立：";
     broken: "Broken guarantee:", "保证被打破：";
-    because: "That is because {0}", "这是因为{0}";
+    because: "It does not apply, because {0}", "它在这里不适用，因为{0}";
     not_promised: "Not guaranteed here:", "这次运行无法保证：";
     guess: "Guess, if you like: {0}", "愿意的话，猜一猜：{0}";
     undo: "Undo", "撤销";

@@ -47,8 +47,8 @@ fn situation(world: &World<LookAside>) -> Situation {
 pub fn outlook(world: &World<LookAside>, lang: Lang) -> Outlook {
     let situation = situation(world);
     let sentence = phrases! { lang, match situation {
-        Situation::NoCache => say("The cache is not running. Reads and writes both need it, so they wait.",
-            "缓存没有运行。读和写都要经过它，只能等待。"),
+        Situation::NoCache => say("The cache is not running, so reads and writes get no answer. A write may change the database all the same.",
+            "缓存没有运行，读和写都得不到答复。不过，写入仍可能修改数据库。"),
         Situation::Stale(old) => say("The cache has {old} and the database {}, and nobody owes a delete. Reads return the old price.",
             "缓存里是 {old}，数据库里是 {}，而且没有谁还会发来删除。读到的都是旧价格。", price(world)),
         Situation::NoDatabase(Some(cached)) => say("The database is not running. Reads still get {cached} from the cache, but writes wait.",

@@ -215,7 +215,7 @@ fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
     match found {
         Some((key, true)) => Outcome::new(true, say!(lang, "{key} was read", "读到了 {key}")),
         Some((key, false)) => Outcome::neutral(say!(lang, "nothing was found under {key}", "{key} 下没有值")),
-        None => Outcome::neutral(say!(lang, "no read was answered", "没有读取得到应答")),
+        None => Outcome::neutral(say!(lang, "nothing has been read", "还没有读到任何值")),
     }
 }
 

@@ -169,7 +169,7 @@ fn outcome(played: &Played<Quorums>, lang: Lang) -> Outcome {
         }
     }
     let Some(found) = last_read else {
-        return Outcome::neutral(say!(lang, "no read was answered", "没有读取得到答复"));
+        return Outcome::neutral(say!(lang, "nothing has been read", "还没有读到任何值"));
     };
     let (x, newest) = (content(found), latest(played.world).vector);
     match found.vector.descends_from(&newest) {
