@@ -90,7 +90,7 @@ function listedLessons() {
 function inOrder(tall) {
   const body = document.body.cloneNode(true);
   // A phone lays the stage out in its own way. The style sheet shows one of the two.
-  body.querySelector('.stage svg').insertAdjacentHTML('afterend', tall.replace('class="stage__svg', '$& stage__svg--tall').replaceAll(/ data-pick="[^"]*"/g, ''));
+  body.querySelector('.stage svg').insertAdjacentHTML('afterend', tall.replace('class="stage__svg', '$& stage__svg--tall'));
   // On a screen of another shape it stands in the middle.
   for (const stage of body.querySelectorAll('.stage svg')) stage.removeAttribute('preserveAspectRatio');
   const lesson = body.querySelector('.lesson');
@@ -110,9 +110,15 @@ function inOrder(tall) {
       shape.setAttribute(name, shape.getAttribute(name).replace(fractional, (number) => String(Math.round(Number(number)))));
     }
   }
+  // Until the app runs, the stage is a picture: nothing on it can be pressed.
+  for (const target of body.querySelectorAll('.stage svg [class*=__hit]')) target.remove();
+  for (const part of body.querySelectorAll('.stage svg, .stage svg *')) {
+    for (const name of part.getAttributeNames().filter((it) => /^(aria-|role$|tabindex$|data-(pick|from|to)$)/.test(it))) part.removeAttribute(name);
+  }
+  for (const stage of body.querySelectorAll('.stage svg')) stage.setAttribute('aria-hidden', 'true');
   // Only browsers that cannot run the app give an icon the focus.
   for (const icon of body.querySelectorAll('[focusable]')) icon.removeAttribute('focusable');
-  return body.innerHTML;
+  return body.innerHTML.replaceAll(/><\/(path|rect|circle|line)>/g, '/>');
 }
 
 /** Gives the window another size, and waits until the stage is laid out for it. */

@@ -70,11 +70,10 @@ impl Look {
     fn word_css(self) -> String {
         let ink = css(&COLOURS, self.colour);
         match self.colour.strip_prefix("tint-") {
+            _ if self.shape != UNDERLINE && self.colour == "text" => String::new(),
             _ if self.shape != UNDERLINE => format!("color: {ink}"),
-            Some(tint) => format!("color: inherit; border-bottom: 2px solid var(--tint-{tint})"),
-            None if self.colour == "stage" => {
-                format!("color: inherit; border-bottom: 2px solid {ink}")
-            }
+            Some(tint) => format!("border-bottom: 2px solid var(--tint-{tint})"),
+            None if self.colour == "stage" => format!("border-bottom: 2px solid {ink}"),
             None => format!("color: {ink}; border-bottom: 2px solid currentColor"),
         }
     }
@@ -155,7 +154,7 @@ mod tests {
         let paxos = glossary("paxos", "leader | tint-6 | ring | leader | 领导者");
         let expect = "\
 .prose :is(.w-leader, .w-vote) { color: var(--tint-6-ink); }
-.prose :is(.w-term) { color: inherit; border-bottom: 2px solid var(--tint-2); }
+.prose :is(.w-term) { border-bottom: 2px solid var(--tint-2); }
 .prose :is(.w-note) { color: var(--ink); border-bottom: 2px solid currentColor; }
 .prose :is(.w-vote)::before { background: currentColor; width: 0.38em; height: 0.38em; }
 .prose :is(.w-note, .w-term)::before { display: none; }

@@ -58,7 +58,9 @@ fn every_term_has_a_style_and_the_page_has_the_sheet() {
     for term in glossaries.iter().flat_map(|(_, glossary)| &glossary.terms) {
         let class = format!(".w-{}", term.name);
         let mut words = sheet.split([' ', ',', '(', ')']);
-        assert!(words.any(|word| word == class), "{class}");
+        // That look is the one that panels.css gives every term.
+        let is_plain = (term.look.colour, term.look.shape) == ("text", "ring");
+        assert_ne!(words.any(|word| word == class), is_plain, "{class}");
     }
     // The rules of terms.css are as specific as those of panels.css, so they must come later to win.
     let page = include_str!("../../../index.html");
