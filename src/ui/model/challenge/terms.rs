@@ -7,6 +7,8 @@ use kit::board::Staging;
 
 /// More definitions than this would leave a phone no room for the goal.
 const SHOWN_MAX: usize = 2;
+/// A challenge's narrow plates have room for two short cells, such as "x=1". Of more, they count the earlier ones.
+const CELL_LETTERS_MAX: usize = 6;
 
 pub struct Term {
     /// How the term begins, so that "probe" also finds "probes".
@@ -45,8 +47,8 @@ fn node_words(staging: &Staging) -> Vec<&str> {
                 Piece::Words(text) | Piece::Good(text) | Piece::Bad(text) | Piece::Chip(text, _) => words.push(text),
                 Piece::Cells(cells, _) => {
                     words.extend(cells.iter().map(|cell| cell.label.as_str()));
-                    // A challenge's narrow plates have room for one cell, and count the others.
-                    words.extend((cells.len() > 1).then_some(EARLIER_WRITES.word.0));
+                    let letters: usize = cells.iter().map(|cell| cell.label.chars().count()).sum();
+                    words.extend((cells.len() > 1 && letters > CELL_LETTERS_MAX).then_some(EARLIER_WRITES.word.0));
                 }
                 _ => {}
             }
@@ -59,4 +61,5 @@ pub const HEARTBEAT: Term =
     Term::new(("heartbeat", "心跳"), ("a message that says “I am alive”", "表示“我还活着”的消息"));
 pub const EARLIER_WRITES: Term =
     Term::new(("+1", "+1"), ("counts the earlier writes in a log", "日志中更早的写入有几次"));
+pub const RECORD: Term = Term::new(("record", "记录"), ("one write in a log", "日志里的一次写入"));
 pub const LOG: Term = Term::new(("log", "日志"), ("a server's list of writes, in order", "服务器按顺序记下的写入"));

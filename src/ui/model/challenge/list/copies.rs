@@ -2,7 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
-use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, Term};
+use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
@@ -32,6 +32,7 @@ pub static CHALLENGES: [Challenge; 4] = [
         ),
         terms: &[
             EARLIER_WRITES,
+            RECORD,
             HEARTBEAT,
             Term::new(("spare", "备用"), ("a server that has no part in the view", "不在视图里的服务器")),
             LOG,
@@ -150,8 +151,8 @@ pub static CHALLENGES: [Challenge; 4] = [
         best_moves: 2,
         title: ("Three copies, two crashes", "三份副本，两次崩溃"),
         system: (
-            "The router keeps three copies of each key (k2, k3, k4), so that it survives two crashes. It picks their places by a hash, and may pick one node twice.",
-            "路由器为每个键（k2、k3、k4）保存三份副本，好让两个节点崩溃也不要紧。它按哈希值选位置，可能两次选中同一个节点。",
+            "The router stores each key (k2, k3, k4) three times on servers, called nodes, to survive two crashes. It picks the places by a hash, and may pick one node twice.",
+            "路由器为每个键（k2、k3、k4）在服务器（叫作节点）上保存三份副本，目的是经得起两个节点崩溃。它按哈希值选位置，可能两次选中同一个节点。",
         ),
         terms: &[
             Term::new(
@@ -197,8 +198,8 @@ pub static CHALLENGES: [Challenge; 4] = [
                 ("every key is on a running node", "每个键都还在运行中的节点上"),
             ],
             system: (
-                "The router keeps three copies of each key (k2, k3, k4), so that it survives two crashes. It puts them on three different nodes.",
-                "路由器为每个键（k2、k3、k4）保存三份副本，好让两个节点崩溃也不要紧。它把副本放在三个不同的节点上。",
+                "The router stores each key (k2, k3, k4) three times on servers, called nodes, to survive two crashes. It picks three different nodes.",
+                "路由器为每个键（k2、k3、k4）在服务器（叫作节点）上保存三份副本，目的是经得起两个节点崩溃。它把副本放在三个不同的节点上。",
             ),
             event: None,
             settles_in: Micros::from_ms(100),

@@ -2,7 +2,7 @@
 
 use crate::sim::Micros;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
-use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, Term};
+use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
@@ -74,6 +74,7 @@ pub static CHALLENGES: [Challenge; 5] = [
                 ),
             ),
             EARLIER_WRITES,
+            RECORD,
             HEARTBEAT,
             LOG,
         ],
@@ -219,7 +220,7 @@ pub static CHALLENGES: [Challenge; 5] = [
         tools: &[
             Tool::new(("P1 proposes 1", "P1 提议 1"), "request P1 propose 1"),
             Tool::new(("P2 proposes 2", "P2 提议 2"), "request P2 propose 2"),
-            Tool::new(("Cut off P1 and", "隔离 P1 和"), "partition P1,{0} | P2,{1}")
+            Tool::new(("Isolate P1 with", "隔离 P1 和"), "partition P1,{0} | P2,{1}")
                 .on("A1 A2 A3")
                 .repaired_by(("Heal the network", "恢复网络"), "heal all"),
         ],
@@ -227,15 +228,15 @@ pub static CHALLENGES: [Challenge; 5] = [
         best_moves: 3,
         title: ("Two values are chosen", "选定了两个值"),
         system: (
-            "Before a proposer asks for votes, two acceptors must promise to refuse older ballots. If one of them has already voted for a value, the proposer must adopt it. Here one vote is enough to choose a value.",
-            "提议者请求投票之前，要有两个接受者承诺拒绝更旧的提案。如果其中有谁已经投票给某个值，提议者就必须沿用它。在这里，一票就足以选定一个值。",
+            "Before a proposer asks for votes, two acceptors must promise to refuse earlier attempts. If one of them has already voted for a value, the proposer must adopt it. Here one vote is enough to choose a value.",
+            "提议者请求投票之前，要有两个接受者承诺拒绝更早的尝试。如果其中有谁已经投票给某个值，提议者就必须沿用它。在这里，一票就足以选定一个值。",
         ),
         terms: &[
             Term::new(
                 ("ballot", "提案"),
                 (
-                    "a try at choosing; it ends in .1 for P1, and .2 for P2",
-                    "选定值的一次尝试；P1 的以 .1 结尾，P2 的以 .2 结尾",
+                    "an attempt; 1.2 is the first by P2, and outranks 1.1 by P1",
+                    "一次尝试；1.2 是 P2 的第一次，高于 P1 的 1.1",
                 ),
             ),
             Term::new(("prepare", "准备"), ("asks for a promise", "请求承诺")),
@@ -278,8 +279,8 @@ pub static CHALLENGES: [Challenge; 5] = [
             names: [("One vote chooses", "一票即可选定"), ("Two votes choose", "两票才能选定")],
             results: [("two values are chosen", "选定了两个值"), ("at most one is chosen", "最多选定一个值")],
             system: (
-                "Before a proposer asks for votes, two acceptors must promise to refuse older ballots. If one of them has already voted for a value, the proposer must adopt it. It takes two votes to choose a value.",
-                "提议者请求投票之前，要有两个接受者承诺拒绝更旧的提案。如果其中有谁已经投票给某个值，提议者就必须沿用它。要两票才能选定一个值。",
+                "Before a proposer asks for votes, two acceptors must promise to refuse earlier attempts. If one of them has already voted for a value, the proposer must adopt it. It takes two votes to choose a value.",
+                "提议者请求投票之前，要有两个接受者承诺拒绝更早的尝试。如果其中有谁已经投票给某个值，提议者就必须沿用它。要两票才能选定一个值。",
             ),
             event: Some("is chosen"),
             settles_in: Micros::from_ms(50),
@@ -299,7 +300,15 @@ pub static CHALLENGES: [Challenge; 5] = [
             "Each server has one vote in each election, or term, and two votes make a leader. These servers keep their vote only in memory. S1 and S3 cannot reach each other.",
             "每轮选举（任期）中，每台服务器只有一票，得到两票就成为领导者。这些服务器只把投票记在内存里。S1 和 S3 互不相通。",
         ),
-        terms: &[CANDIDATE, FOLLOWER, HEARTBEAT],
+        terms: &[
+            Term::new(
+                ("no vote", "不投"),
+                ("a refusal to vote for the server that asked", "拒绝投票给提出请求的服务器"),
+            ),
+            CANDIDATE,
+            FOLLOWER,
+            HEARTBEAT,
+        ],
         goal: ("Two leaders are elected in the same term", "同一任期选出了两个领导者"),
         conditions: &[],
         hints: [

@@ -40,7 +40,7 @@ pub static CHALLENGES: [Challenge; 4] = [
         ),
         tools: &[
             Tool::new(("Transfer 12", "转账 12"), "request C1 move 12 1>2"),
-            Tool::crash(("Crash a node", "让节点崩溃"), "T B1 B2"),
+            Tool::crash(("Crash a server", "让服务器崩溃"), "T B1 B2"),
         ],
         pace: Pace::EVENTS.or_wait_s(11),
         best_moves: 2,
@@ -110,12 +110,13 @@ pub static CHALLENGES: [Challenge; 4] = [
         best_moves: 1,
         title: ("Skip a record", "漏掉一条记录"),
         system: (
-            "C1 fetches the records m1 and m2 from B1, and applies them to the database. It first commits each, which tells K “done up to here”. If C1 falls silent, C2 goes on from there.",
-            "C1 从 B1 拉取记录 m1 和 m2，再应用到数据库。它先提交每条记录，也就是告诉 K“到这里已完成”。如果 C1 沉默了，C2 就从那里接着做。",
+            "The consumer C1 fetches the records m1 and m2 from B1, and applies them to the database. It first commits each, which tells K “done up to here”. If C1 falls silent, C2 goes on from there.",
+            "消费者 C1 从 B1 拉取记录 m1 和 m2，再应用到数据库。它先提交每条记录，也就是告诉 K“到这里已完成”。如果 C1 沉默了，C2 就从那里接着做。",
         ),
         terms: &[
             Term::new(("offset", "偏移量"), ("a position in the list of records", "记录在日志中的位置")),
             Term::new(("view", "视图"), ("K's notice of which consumer reads", "K 的通知，说明由哪个消费者读取")),
+            Term::new(("ping", "探测"), ("tells K “I am alive”", "告诉 K“我还活着”")),
             Term::new(("poll", "轮询"), ("asks B1 for the next record", "向 B1 索取下一条记录")),
             Term::new(
                 ("broker", "代理"),
@@ -154,8 +155,8 @@ pub static CHALLENGES: [Challenge; 4] = [
             names: [("Commit, then apply", "先提交，再应用"), ("Apply, then commit", "先应用，再提交")],
             results: [("m1 is skipped", "漏掉了 m1"), ("no record is skipped", "没有漏掉记录")],
             system: (
-                "C1 fetches the records m1 and m2 from B1, and applies them to the database. Afterwards it commits each, which tells K “done up to here”. If C1 falls silent, C2 goes on from there.",
-                "C1 从 B1 拉取记录 m1 和 m2，再应用到数据库。写完之后它才提交，也就是告诉 K“到这里已完成”。如果 C1 沉默了，C2 就从那里接着做。",
+                "The consumer C1 fetches the records m1 and m2 from B1, and applies them to the database. Afterwards it commits each, which tells K “done up to here”. If C1 falls silent, C2 goes on from there.",
+                "消费者 C1 从 B1 拉取记录 m1 和 m2，再应用到数据库。写完之后它才提交，也就是告诉 K“到这里已完成”。如果 C1 沉默了，C2 就从那里接着做。",
             ),
             event: Some("applies m1"),
             settles_in: Micros::from_s(1),
@@ -188,6 +189,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             "A2 先清空缓存，再在数据库里涨价。A1 发现缓存是空的，就会得到许可（租约），用数据库里的价格回填。",
         ),
         terms: &[
+            Term::new(("stale", "过时"), ("older than the database's price", "比数据库里的价格旧")),
             Term::new(("miss", "未命中"), ("the cache has no price", "缓存里没有价格")),
             Term::new(("hit", "命中"), ("the cache has a price", "缓存里有价格")),
         ],
@@ -251,7 +253,7 @@ pub static CHALLENGES: [Challenge; 4] = [
         best_moves: 4,
         title: ("Write with an old token", "用旧令牌写入"),
         system: (
-            "The lock is a lease of ten seconds. Each holder gets a higher number, its token, which the storage ignores.",
+            "The lock is a lease: it expires after ten seconds. Each holder gets a higher number, its token. The storage ignores it.",
             "这把锁是一份租约，十秒后过期。每个持有者都会得到一个更大的编号：令牌。这个存储不理会令牌。",
         ),
         terms: &[],

@@ -27,6 +27,15 @@ fn a_term_of_the_sentence_comes_before_those_of_the_stage_and_a_part_of_a_word_i
     assert_eq!(defined(&attempt, "A heartbeat is lost.", Lang::En), ["heartbeat", "candidate"]);
 }
 
+#[test]
+fn a_count_of_earlier_writes_is_not_defined_while_the_log_shows_them_all() {
+    let mut attempt = begin(list::all().find(|it| it.task == "break-alone").unwrap(), System::Flawed);
+    play(&mut attempt, "request C1 put x 1, next 4, request C1 put x 1, next 4", &mut |_, _, _| {});
+    assert!(!defined(&attempt, "", Lang::En).contains(&"+1"));
+    play(&mut attempt, "request C1 put x 1, next 4", &mut |_, _, _| {});
+    assert!(defined(&attempt, "", Lang::En).contains(&"+1"));
+}
+
 /// A term that is never met is spelt otherwise by its lesson, or always crowded out.
 #[test]
 fn every_term_gets_its_turn_in_both_languages() {
