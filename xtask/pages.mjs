@@ -102,6 +102,8 @@ function inOrder(tall) {
   for (const mark of body.querySelectorAll('.timeline__track > *, .lanes > *')) mark.remove();
   // What a closed dropdown holds comes with a later chunk, and may or may not be there yet.
   for (const panel of body.querySelectorAll('.dropdown__panel')) panel.replaceChildren();
+  // The switch to the logs has its style in a later chunk, and would fill a whole row without it.
+  body.querySelector('.logs-switch')?.remove();
   for (const styled of body.querySelectorAll('[style]')) styled.removeAttribute('style');
   // Fractions of a pixel on the stage compress badly. Small numbers stay, since pictograms are drawn on a fine grid.
   const fractional = /(?<![\d.])([3-9]\d|\d{3,})\.\d+(?![\d.])/g;
