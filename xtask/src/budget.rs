@@ -37,17 +37,18 @@ pub enum Budget {
 }
 
 impl Budget {
-    /// The budget in bytes: a little above the largest size that docs/benchmarks.md gives.
+    /// The budget in bytes: about 5 % above the largest size that docs/benchmarks.md gives, so that a cure or better
+    /// wording does not fail a build.
     const fn bytes_max(self) -> u64 {
         match self {
-            Self::First => 350 * 1024,
-            Self::Link => 598 * 1024,
-            Self::Frame => 785 * 1024,
-            Self::Task => 785 * 1024,
-            Self::Whole => 1155 * 1024,
-            Self::Further => 103 * 1024,
-            Self::Lab => 255 * 1024,
-            Self::Workshop => 743 * 1000,
+            Self::First => 367 * 1024,
+            Self::Link => 623 * 1024,
+            Self::Frame => 817 * 1024,
+            Self::Task => 818 * 1024,
+            Self::Whole => 1209 * 1024,
+            Self::Further => 108 * 1024,
+            Self::Lab => 265 * 1024,
+            Self::Workshop => 702 * 1000,
         }
     }
 
@@ -337,7 +338,7 @@ mod tests {
     #[test]
     fn a_site_with_the_ordinary_standard_library_has_budgets_of_its_own() {
         let check = |kib: u64| verdict(&[Load { has_small_std: false, ..load(Budget::First, "raft", &[kib * 1024]) }]);
-        assert!(check(378).is_ok() && check(379).is_err());
+        assert!(check(396).is_ok() && check(397).is_err());
     }
 
     #[test]

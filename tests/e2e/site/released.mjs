@@ -1,4 +1,4 @@
-// What release 0.1.7 kept of a student's practice and quizzes opens whole. Native tests open its other samples.
+// What releases kept of a student's practice, quizzes and challenges opens whole. Native tests open their other samples.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -27,5 +27,13 @@ export default {
     await page.click('[data-lesson=paxos] [data-role=take-quiz]');
     await assertAsks(page, '4 of 10', 'paxos/acceptor/35');
     await page.getByText('attempt 2').waitFor();
+  },
+
+  async 'the challenges that were solved in 0.1.8 keep their moves'(visits) {
+    const local = await sample('storage-0.1.8.json');
+    const watched = (page) => page.addInitScript((local) => void Object.assign(localStorage, local), local);
+    const { page } = await visits.visit({ ...LAPTOP, calm: true, path: '#/challenges', watched });
+    await page.getByText('2 of 20 solved').waitFor();
+    assert.match(await page.innerText('[data-solved]'), /Charge a customer twice.*2 moves ★/s);
   },
 };

@@ -22,6 +22,8 @@ mod v0_1_5;
 mod v0_1_6;
 #[rustfmt::skip]
 mod v0_1_7;
+#[rustfmt::skip]
+mod v0_1_8;
 
 const _: () = {
     use netsplit::checks::{Kind, Mark, Monitor, Signal, Verdict, Watch, sometimes};

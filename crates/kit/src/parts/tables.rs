@@ -53,13 +53,24 @@ macro_rules! given {
 /// | `built of RULES` | the rules of [`built`](crate::built); it takes nothing else |
 ///
 /// `param!(latency 1..=100, default: 20)` is the mean delay in milliseconds that [`crate::world`] takes.
-/// `param!(edition, help: (…))` is the last parameter of a corrected lesson, and its help says what edition 1 does.
+/// `param!(edition, help: (…))` is appended to the parameters of a corrected lesson, and its help says what edition 1
+/// does. After a further correction, it becomes `param!(edition, newest: 3, help: (…))`.
 #[macro_export]
 macro_rules! param {
     (latency $low:literal..=$high:literal, $(default:)? $default:literal) => {
         $crate::param!("latency_ms", $low..=$high "ms", default: $default,
             label: ("Message delay, mean", "消息平均延迟"),
             help: ("Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。"))
+    };
+    (edition, newest: 3, $($help:tt)+) => {
+        $crate::param!("edition",
+            among from 1 [
+                "1" => ("As in the oldest links", "与最早的链接相同"),
+                "2" => ("As in old links", "与旧链接相同"),
+                "3" => ("Corrected", "已修正"),
+            ],
+            default: "3",
+            label: ("Rules", "规则版本"), $($help)+)
     };
     (edition, $($help:tt)+) => {
         $crate::param!("edition",

@@ -9,7 +9,7 @@ use crate::i18n::{Lang, say};
 use crate::lessons::Opening;
 use crate::session::script::Entry;
 use crate::session::words::{NamesOf, parse, play};
-use crate::session::{STEPS_MAX, Session};
+use crate::session::{EDITION, Params, STEPS_MAX, Session};
 use crate::sim::Micros;
 use kit::session::{Playable, in_flight, judging_task};
 
@@ -50,10 +50,13 @@ pub struct Attempt {
     marks: Vec<Mark>,
 }
 
-/// A run of one of a challenge's systems at time zero, which judges its task.
-pub(super) fn open(challenge: &Challenge, system: System, opening: &Opening) -> Box<dyn Session> {
+/// A run of one of a challenge's systems at time zero, which judges its task. It has the edition of the lesson that
+/// `model` has.
+pub(super) fn open(challenge: &Challenge, system: System, opening: &Opening, model: &Params) -> Box<dyn Session> {
     let fix = challenge.fix.as_ref().filter(|_| system == System::Repaired).map_or("", |fix| fix.settings);
-    let run = setup::open(opening, challenge.task, &[challenge.settings, fix]);
+    let has_editions = opening.params.iter().any(|spec| spec.key == EDITION);
+    let edition = if has_editions { format!("{EDITION}={}", model.edition(opening.params)) } else { String::new() };
+    let run = setup::open(opening, challenge.task, &[challenge.settings, fix, &edition]);
     let mut run = run.and_then(|run| judging_task(&*run, challenge.task)).expect("every challenge opens in the tests");
     run.set_questions(false);
     run
@@ -84,7 +87,16 @@ impl Clone for Attempt {
 
 impl Attempt {
     pub fn new(challenge: &'static Challenge, system: System, opening: &Opening) -> Self {
-        let mut run = open(challenge, system, opening);
+        Self::in_edition_of(challenge, system, opening, &Params::defaults(opening.params))
+    }
+
+    pub(super) fn in_edition_of(
+        challenge: &'static Challenge,
+        system: System,
+        opening: &Opening,
+        model: &Params,
+    ) -> Self {
+        let mut run = open(challenge, system, opening, model);
         let start = parse(challenge.start, &NamesOf(&*run)).ok();
         start.and_then(|start| play(&mut *run, &start).ok()).expect("every challenge starts in the tests");
         let mut attempt = Self { challenge, system, run, moves: Vec::new(), marks: Vec::new() };
@@ -92,10 +104,12 @@ impl Attempt {
         attempt
     }
 
-    /// The attempt that a link was made of. Its moves are made anew, so that none counts which the tools do not offer.
+    /// The attempt that a link was made of, in the link's edition. Its moves are made anew, so that none counts which
+    /// the tools do not offer.
     pub fn of_link(challenge: &'static Challenge, link: &str, opening: &Opening) -> Result<Self, Refusal> {
         let shared = (opening.open_link)(link).map_err(|_| Refusal::Damaged)?;
-        let mut both = [System::Flawed, System::Repaired].into_iter().map(|it| Self::new(challenge, it, opening));
+        let begin = |system| Self::in_edition_of(challenge, system, opening, shared.params());
+        let mut both = [System::Flawed, System::Repaired].into_iter().map(begin);
         let is_same = |it: &Self| (it.run.params(), it.run.seed()) == (shared.params(), shared.seed());
         let mut attempt = both.find(is_same).ok_or(Refusal::OtherRun)?;
         let script = shared.script().0;

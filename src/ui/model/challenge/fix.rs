@@ -34,7 +34,8 @@ impl Replay {
     /// `None` if the challenge has no fix.
     pub fn of(attempt: &Attempt, opening: &Opening) -> Option<(Self, Playback)> {
         let (challenge, start_at) = (attempt.challenge, attempt.start_at());
-        let (fix, mut run) = (challenge.fix.as_ref()?, attempt::open(challenge, System::Repaired, opening));
+        let fix = challenge.fix.as_ref()?;
+        let mut run = attempt::open(challenge, System::Repaired, opening, attempt.run().params());
         let lacks_moves = repeat_acts(attempt.run(), &mut *run, attempt.run().status().now + fix.settles_in) > 0;
         let is_broken = attempt::stop_at_goal(&mut *run, challenge.task);
         let (end, mut shown) = (run.status(), run.fork()?);

@@ -214,6 +214,23 @@ fn the_storage_and_the_file_of_0_1_7_open_whole_with_exams_dates_and_the_bin() {
 }
 
 #[test]
+fn the_storage_and_the_file_of_0_1_8_open_whole_with_earlier_passes_and_a_shuffled_exam() {
+    let file = include_str!("../../../../tests/it/released/courses-0.1.8.json");
+    let old = Browser::with(include_str!("../../../../tests/it/released/storage-0.1.8.json")).open();
+    let new = Browser::default().open();
+    let (stored, restored) = (MyCourses::new(&old, EN), MyCourses::new(&new, EN));
+    assert_eq!(restored.restore(file), Ok(Restored { added: 3, ..Restored::default() }));
+    assert_eq!(names(stored), "Quiz: Raft, Paxos, Retake: Raft, Paxos, Midterm");
+    assert_eq!((stored.export(), restored.export()), (file.to_owned(), file.to_owned()));
+
+    let links = Vec::from_iter(SavedLinks::courses(&new).all().map(|link| link.query));
+    let [sent, edited] = [&links[0], &links[1]].map(|query| read_course(query).unwrap());
+    assert_eq!(SavedLinks::courses(&new).sent_version(&links[1]).as_ref(), Some(&links[0]));
+    assert!(links[1].ends_with("v=3") && edited.query() == links[1]);
+    assert!(edited.quiz_tasks("raft").contains(&sent.quiz_tasks("raft")[0]));
+}
+
+#[test]
 fn a_printed_exam_and_its_later_draft_move_to_another_browser() {
     let (page, other) = (Browser::default().open(), Browser::default().open());
     let [printed, edited] = [1, 2].map(|number| format!("title=Final&in=en&versions=1&q=raft.vote.{number}&v=1"));

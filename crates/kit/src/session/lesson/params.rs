@@ -213,7 +213,12 @@ impl Params {
 
     /// Whether the protocol is to run as links of version 1 show it, without its later corrections.
     pub fn is_first_edition(&self, specs: &[Param]) -> bool {
-        self.get(specs, EDITION) == FIRST_EDITION
+        self.edition(specs) == FIRST_EDITION
+    }
+
+    /// The edition of the protocol, counted from 1. A lesson that was never corrected has only the first.
+    pub fn edition(&self, specs: &[Param]) -> i64 {
+        if specs.iter().any(|spec| spec.key == EDITION) { self.get(specs, EDITION) } else { FIRST_EDITION }
     }
 
     /// Whether a flag is on.
@@ -315,6 +320,15 @@ mod tests {
         let new = Params::defaults(&SPECS);
         assert_eq!(new.brief(&SPECS), Params(vec![3, 2]));
         assert_eq!(new.brief(&SPECS).checked(&SPECS), Ok(new));
+    }
+
+    #[test]
+    fn a_third_edition_is_the_default_and_leaves_links_of_the_second_as_they_are() {
+        static SPECS: [Param; 1] = [crate::param!(edition, newest: 3, help: ("", ""))];
+        let edition = |values: &[i64]| Params(values.to_vec()).checked(&SPECS).map(|params| params.edition(&SPECS));
+        assert_eq!([edition(&[]), edition(&[2]), edition(&[4])], [Ok(1), Ok(2), Err(ParamError::BadValue(EDITION))]);
+        assert_eq!(Params::defaults(&SPECS).edition(&SPECS), 3);
+        assert_eq!(Params::defaults(&[]).edition(&[]), 1);
     }
 
     #[test]

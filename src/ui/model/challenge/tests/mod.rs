@@ -13,7 +13,8 @@ use super::{Challenge, System, in_lang, list};
 use crate::i18n::Lang;
 use crate::lessons::{Opening, find};
 use crate::scene::Point;
-use crate::sim::{Input, Micros, NodeFault, NodeId};
+use crate::session::{EDITION, Params};
+use crate::sim::{Input, Micros, NodeFault, NodeId, digest_hex};
 use crate::ui::model::route::challenge_hash;
 use kit::board::{Board, Layout, Showing};
 use kit::session::Playable;
@@ -201,6 +202,33 @@ fn shared_solutions_stay_solved() {
     let missing = list::all().filter(|it| unshared.contains(&it.id()));
     let lines = missing.map(|it| challenge_hash(&it.id(), Some(&solved(it).run().link().unwrap())) + "\n");
     assert!(unshared.is_empty(), "add to links.txt:\n{}", String::from_iter(lines));
+}
+
+#[test]
+fn the_links_of_0_1_8_keep_their_digests_and_stay_solved() {
+    let rows = Vec::from_iter(include_str!("../../../../../tests/it/released/challenges-0.1.8.txt").lines());
+    assert_eq!(rows.len(), 20, "the file must stay as it was released");
+    for (digest, hash) in rows.into_iter().map(|row| row.split_once(' ').unwrap()) {
+        let Asked::Challenge(challenge, Some(link)) = address::parse(hash, &Progress::default()) else {
+            panic!("{hash}")
+        };
+        let attempt = Attempt::of_link(challenge, link, opening(challenge)).unwrap();
+        let shared = (opening(challenge).open_link)(link).unwrap();
+        assert_eq!((&*digest_hex(shared.digest()), attempt.is_solved()), (digest, true), "{hash}");
+    }
+}
+
+#[test]
+fn a_link_opens_in_its_own_edition_and_is_replayed_on_the_fix_in_it() {
+    let challenge = list::all().next().unwrap();
+    let opening = opening(challenge);
+    let first_edition = Params::defaults(opening.params).with(opening.params, EDITION, 1).unwrap();
+    let mut played = Attempt::in_edition_of(challenge, System::Flawed, opening, &first_edition);
+    play(&mut played, scripts(challenge).0, &mut |_, _, _| ());
+    let opened = Attempt::of_link(challenge, &played.run().link().unwrap(), opening).unwrap();
+    let (replay, _) = Replay::of(&opened, opening).unwrap();
+    assert!(opened.is_solved());
+    assert_eq!([opened.run(), &*replay.run].map(|run| run.params().edition(opening.params)), [1, 1]);
 }
 
 #[test]

@@ -59,12 +59,20 @@ struct Page {
     frame_ms: f64,
     /// What was announced, with the time stamp of the frame.
     heard: Vec<(f64, String)>,
+    find_lesson: FindLesson,
 }
+
+/// Gives the lesson with an id.
+type FindLesson = fn(&str) -> Option<&'static Opening>;
 
 impl Page {
     fn open(address: &str) -> Self {
+        Self::open_among(address, |id| Some(find(id)?.opening))
+    }
+
+    fn open_among(address: &str, find_lesson: FindLesson) -> Self {
         let Route::Lesson(route) = &Route::parse(address) else { panic!("{address} is no lesson") };
-        let lesson = find(&route.id).expect(address).opening;
+        let lesson = find_lesson(&route.id).expect(address);
         let modes = if names_only_lesson(route, address) {
             Modes::autoplay(Some(lesson), living_run(lesson, false).map(cell))
         } else {
@@ -78,7 +86,7 @@ impl Page {
         model.arrive(route, address, false);
         model.player.receive_prose(&route.id, Lang::En, Some(Prose(prose(&route.id, Lang::En))));
         model.player.refresh();
-        Self { model, frame_ms: 0.0, heard: Vec::new() }
+        Self { model, frame_ms: 0.0, heard: Vec::new(), find_lesson }
     }
 
     fn player(&self) -> &RunPlayer {
@@ -116,7 +124,7 @@ impl Page {
     fn perform_effects(&mut self) {
         for effect in self.model.player.take_effects() {
             match effect {
-                Effect::Navigate(address) => *self = Self::open(&address),
+                Effect::Navigate(address) => *self = Self::open_among(&address, self.find_lesson),
                 Effect::Announce(text) => self.heard.push((self.frame_ms, text)),
                 _ => {}
             }
