@@ -224,6 +224,10 @@ pub(super) struct FuzzArgs {
     #[arg(long, value_name = "KINDS", num_args = 0..=1, require_equals = true, value_delimiter = ',',
           default_missing_value = "lies,loses,tears", value_parser = parse_disk_fault)]
     pub disk_faults: Vec<DiskFault>,
+    /// Hold or copy single messages, and deliver them just after a restart, a wipe or a change of leader. Clients crash
+    /// too, and each seed draws the parameters that you have not set. Only safety is checked.
+    #[arg(long, conflicts_with = "disk_faults")]
+    pub late_messages: bool,
     /// Shrink the failing run, and print it as a script: fewer acts, fewer nodes, an earlier
     /// violation.
     #[arg(long, alias = "minimize")]

@@ -9,7 +9,7 @@ use super::words::{lang, say};
 use super::{Failure, Outcome, json, select, warn};
 use crate::lessons::{self, Entry};
 use crate::session::words::print_span;
-use crate::session::{Breakage, FuzzOutcome, FuzzViolation, Minimised, Params};
+use crate::session::{Breakage, FuzzOutcome, FuzzViolation, Minimised, ParamError, Params};
 use crate::sim::ENGINE_VERSION;
 use rayon::prelude::*;
 use serde_json::{Value, json};
@@ -45,6 +45,8 @@ struct JobResult {
 /// A seed that violates a property, and the smallest run that was made of it.
 struct FailingSeed {
     seed: u64,
+    /// The job's parameters, or with late messages those that the seed has drawn.
+    params: Params,
     violation: FuzzViolation,
     shrunk: Option<Minimised>,
 }
@@ -168,8 +170,7 @@ fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<JobResult, F
             break;
         }
         let end = to.min(start.saturating_add(BLOCK as u64));
-        let fuzz = found.job.entry.fuzz_disks;
-        let run = |seed| fuzz(&found.job.params, seed, &args.disk_faults).inspect(|_| bar.inc(1));
+        let run = |seed| play(&found.job, seed, args).inspect(|_| bar.inc(1));
         let block: Result<Vec<FuzzOutcome>, _> = (start..end).into_par_iter().map(run).collect();
         for outcome in block.map_err(|error| select::refused(&error))? {
             found.runs += 1;
@@ -179,8 +180,9 @@ fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<JobResult, F
             }
             if let Some(violation) = outcome.violation {
                 let seed = outcome.seed;
-                let shrunk = minimised(&found.job, seed, args)?;
-                found.violations.push(FailingSeed { seed, violation, shrunk });
+                let params = params_of(&found.job, seed, args);
+                let shrunk = minimised(found.job.entry, &params, seed, args)?;
+                found.violations.push(FailingSeed { seed, params, violation, shrunk });
                 if !args.keep_going {
                     break 'seeds;
                 }
@@ -191,11 +193,37 @@ fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<JobResult, F
     Ok(found)
 }
 
-fn minimised(job: &Job, seed: u64, args: &FuzzArgs) -> Result<Option<Minimised>, Failure> {
+/// The parameters of a seed. Late messages come with drawn values for all that neither the user nor the variant has set.
+fn params_of(job: &Job, seed: u64, args: &FuzzArgs) -> Params {
+    if !args.late_messages {
+        return job.params.clone();
+    }
+    let pairs = args.choices.params.iter();
+    let mut kept = Vec::from_iter(pairs.filter_map(|pair| Some(pair.split_once('=')?.0.trim())));
+    if args.choices.nodes.is_some() {
+        kept.push("nodes");
+    }
+    kept.extend(job.variant.iter().flat_map(|variant| variant.params).map(|(key, _)| *key));
+    lessons::late_search(job.entry.about).settings(&job.params, &kept, seed)
+}
+
+fn play(job: &Job, seed: u64, args: &FuzzArgs) -> Result<FuzzOutcome, ParamError> {
+    if args.late_messages {
+        lessons::late_search(job.entry.about).run(&params_of(job, seed, args), seed)
+    } else {
+        (job.entry.fuzz_disks)(&job.params, seed, &args.disk_faults)
+    }
+}
+
+fn minimised(entry: &Entry, params: &Params, seed: u64, args: &FuzzArgs) -> Result<Option<Minimised>, Failure> {
     if !args.minimise {
         return Ok(None);
     }
-    let shrunk = (job.entry.minimise)(&job.params, seed, &args.disk_faults, SHRINK_MAX);
+    let shrunk = if args.late_messages {
+        lessons::late_search(entry.about).minimise(params, seed, SHRINK_MAX)
+    } else {
+        (entry.minimise)(params, seed, &args.disk_faults, SHRINK_MAX)
+    };
     shrunk.map_err(|error| select::refused(&error))
 }
 
@@ -205,6 +233,10 @@ fn report(found: &JobResult, output: &mut Output) -> Result<(), Failure> {
     let name = variant.map_or_else(|| id.to_owned() + &chosen, |v| format!("{id} {}", v.variant));
     for broken in &found.violations {
         let violation = &broken.violation;
+        let mut name = name.clone();
+        if broken.params != found.job.params {
+            name = id.to_owned() + &select::words(found.job.entry.params, &broken.params);
+        }
         let word = output.paint(&say!("violated", "被违反"), Colour::Bad);
         let at = print_span(violation.at);
         let (property, step) = (violation.property, violation.step);
@@ -292,6 +324,7 @@ fn found_json(found: &JobResult) -> Value {
     let broken = |broken: &FailingSeed| {
         let mut value = violation_json(entry, &broken.violation);
         value["seed"] = json!(broken.seed);
+        value["params"] = json::params(entry.params, &broken.params);
         value["small"] = broken.shrunk.as_ref().map_or(Value::Null, |shrunk| {
             let mut value = violation_json(entry, &shrunk.violation);
             value["seed"] = json!(shrunk.seed);

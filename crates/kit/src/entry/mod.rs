@@ -309,6 +309,11 @@ macro_rules! lesson {
         pub static HUNTER: $crate::entry::BeginHunt =
             |link, options| $crate::session::Hunter::of::<$lesson>(link, options);
 
+        /// Its search with late messages.
+        #[cfg(not(any(test, target_arch = "wasm32")))]
+        #[doc(hidden)]
+        pub static LATE_SEARCH: $crate::session::LateSearch = $crate::session::LateSearch::of::<$lesson>();
+
         /// The lesson's complete table of functions.
         #[cfg(not(test))]
         pub static ENTRY: $crate::entry::Entry =

@@ -51,6 +51,8 @@ pub use lesson::declarations::{
 };
 pub use lesson::declarations::{Demonstration, Gauge, StatedTask, Story, TaskCondition};
 pub use lesson::experiment;
+#[doc(hidden)]
+pub use lesson::history_judge::HistoryJudge;
 pub use lesson::logs::{LogWords, Logs, ReadLogs};
 pub use lesson::node_facts::NodeFacts;
 pub use lesson::outlook::{Outlook, Progress};
@@ -105,6 +107,9 @@ pub use run::typed::{Run, Supplied};
 pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link, explore_on};
 pub use search::failure_search::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};
 pub use search::fuzz::{FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, minimise};
+#[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub use search::late::LateSearch;
 pub use search::linearity::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged, linearity};
 pub use search::parallel::{Cleared, Scouted, Scouting};
 pub use view::cut::{Crossing, Cut, CutMove};

@@ -7,6 +7,7 @@ use super::declarations::{
     Refutation, Role, Story, StoryStep, Task, TaskCondition, Track, Without,
 };
 use super::experiment::Experiment;
+use super::history_judge::HistoryJudge;
 use super::logs::Logs;
 use super::outlook::Outlook;
 use super::params::{Param, Params};
@@ -367,6 +368,25 @@ pub trait Claims: Lesson {
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         let _ = (params, setting, random);
         Vec::new()
+    }
+    /// Whether every random plan has late messages, because the variant in these parameters shows only with them.
+    #[doc(hidden)]
+    fn needs_late_messages(params: &Params) -> bool {
+        let _ = params;
+        false
+    }
+    /// Whether these settings exist to show a property fail, although the variant is the correct one. The search with
+    /// late messages draws no such settings.
+    #[doc(hidden)]
+    fn is_unsafe_on_purpose(params: &Params) -> bool {
+        let _ = params;
+        false
+    }
+    /// What it promises of the clients' requests and answers with these parameters. The search with late messages checks it.
+    #[doc(hidden)]
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Self::P>> {
+        let _ = params;
+        None
     }
     /// The work of its monitors after one step, where that grows with the state. One unit is about 250 ns. It counts
     /// towards the limit of a run.

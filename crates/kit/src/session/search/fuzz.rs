@@ -53,11 +53,13 @@ pub fn fuzz_disks<L: Taught>(params: &Params, seed: u64, faults: &[DiskFault]) -
 }
 
 fn fuzz_from(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
-    let seed = start.seed;
-    let attempt = start.attempt_plan(&start.plan(seed, faults));
+    outcome(start, start.attempt_plan(&start.plan(start.seed, faults)))
+}
+
+pub(super) fn outcome(start: &Start, attempt: Attempt) -> FuzzOutcome {
     let broke = attempt.broke.clone();
     FuzzOutcome {
-        seed,
+        seed: start.seed,
         steps: attempt.steps,
         violation: broke.map(|broke| violation(start, &attempt, broke)),
         unclaimed: attempt.unclaimed,
@@ -102,6 +104,10 @@ pub fn minimise<L: Taught>(
 
 fn minimise_from(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
     let attempt = start.attempt_plan(&start.plan(start.seed, faults));
+    minimised(start, attempt, runs_max)
+}
+
+pub(super) fn minimised(start: Start, attempt: Attempt, runs_max: u32) -> Option<Minimised> {
     let mut effort = Effort::new(runs_max, |_, _| true);
     let Shrunk { start, attempt, broke } = shrink(start, &attempt.acts, &attempt.broke?, WHOLE_RUN, &mut effort)?;
     Some(Minimised {

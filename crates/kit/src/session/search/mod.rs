@@ -3,6 +3,9 @@
 pub(super) mod explore;
 pub(super) mod failure_search;
 pub(super) mod fuzz;
+#[cfg(not(target_arch = "wasm32"))]
+pub(super) mod late;
+mod late_plan;
 pub(super) mod linearity;
 mod moment;
 pub(super) mod parallel;

@@ -2,17 +2,20 @@
 //! runs continuations. Only this file and `explore` are compiled for each lesson.
 
 use super::explore::{ExploreAsk, ExploreOutcome};
+use super::late_plan::{Event, Rehearsal, Sent};
 use super::start::Start;
 use crate::session::api::limits::STEPS_MAX;
 use crate::session::lesson::declarations::{About, LieChoice, Role};
 use crate::session::lesson::params::{Param, Params};
 use crate::session::lesson::traits::Taught;
 use crate::session::world::world_view::{Condition, condition};
+use core::hash::{Hash, Hasher};
 use engine::checks::{Kind, Verdict, Watch};
+use engine::explore::fingerprint::Fingerprint;
 use engine::explore::random::Setting;
 use engine::explore::{Planned, Progress, Stopped};
 use engine::internal::attempt::{Attempt, Origin, Watched};
-use engine::sim::{Input, MessageId, Micros, NodeId, Payload, Random, World, WorldConfig};
+use engine::sim::{Input, MessageId, Micros, NodeId, Payload, Random, Record, What, World, WorldConfig};
 use std::rc::Rc;
 
 /// What searches need to know of a lesson: see [`crate::session::Lesson`].
@@ -26,6 +29,7 @@ pub(super) struct LessonSpec {
     pub pace: fn(&Params) -> Micros,
     pub drift_max_ppm: fn(&Params) -> Option<i32>,
     pub further_faults: fn(&Params, &Setting, &mut Random) -> Vec<Planned>,
+    pub needs_late_messages: fn(&Params) -> bool,
     pub offers: fn(&Params, &str, i64) -> bool,
     /// A new run with these parameters and this seed. If asked for, its nodes have started.
     pub begin: fn(&Params, u64, bool) -> Rc<dyn Moment>,
@@ -44,6 +48,7 @@ impl LessonSpec {
                 pace: L::pace,
                 drift_max_ppm: L::drift_max_ppm,
                 further_faults: L::further_faults,
+                needs_late_messages: L::needs_late_messages,
                 offers: L::offers,
                 begin: |params, seed, is_started| Rc::new(Typed::<L>::begin(params, seed, is_started)),
             }
@@ -61,6 +66,7 @@ pub(super) trait Moment: Origin {
     fn held(&self) -> Vec<MessageId>;
     fn requests(&self) -> Vec<(NodeId, Payload)>;
     fn lies(&self, id: NodeId) -> Vec<LieChoice>;
+    fn rehearsal(&self) -> Box<dyn Rehearsal>;
     /// The same moment with only the watches that are wanted.
     fn with(&self, is_wanted: &mut dyn FnMut(&'static str, Kind, &Verdict) -> bool) -> Rc<dyn Moment>;
     fn explore(
@@ -136,6 +142,10 @@ impl<L: Taught> Moment for Typed<L> {
         L::lies(&self.0.world, id)
     }
 
+    fn rehearsal(&self) -> Box<dyn Rehearsal> {
+        Box::new(TypedRehearsal::<L> { world: self.0.world.clone(), records: Vec::new() })
+    }
+
     fn with(&self, is_wanted: &mut dyn FnMut(&'static str, Kind, &Verdict) -> bool) -> Rc<dyn Moment> {
         let mut watched = self.0.clone();
         watched.watches.clear();
@@ -154,5 +164,61 @@ impl<L: Taught> Moment for Typed<L> {
         look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
     ) -> ExploreOutcome {
         super::explore::from(self, start, ask, look)
+    }
+}
+
+struct TypedRehearsal<L: Taught> {
+    world: World<L::P>,
+    records: Vec<Record<L::P>>,
+}
+
+impl<L: Taught> Rehearsal for TypedRehearsal<L> {
+    fn steps(&self) -> u32 {
+        self.world.steps()
+    }
+
+    fn next_at(&self) -> Option<Micros> {
+        self.world.next_at()
+    }
+
+    fn step_by(&mut self, until: Micros) -> bool {
+        self.world.step_by(until, &mut self.records)
+    }
+
+    fn apply(&mut self, input: &Input, at: Micros) -> Option<Input> {
+        let hit = self.world.check(input).ok()?;
+        self.world.apply(input, at, &mut self.records);
+        Some(match (input, hit) {
+            (Input::Node(_, fault), Some(node)) => Input::node(node, *fault),
+            _ => input.clone(),
+        })
+    }
+
+    fn take_events(&mut self) -> Vec<Event> {
+        let mut events = Vec::new();
+        for record in self.records.drain(..) {
+            match record.what {
+                What::Booted { .. } => events.push(Event::Booted),
+                What::Sent { message, from, to, payload, .. } => {
+                    let mut hasher = Fingerprint::default();
+                    core::mem::discriminant(&*payload).hash(&mut hasher);
+                    events.push(Event::Sent(Sent { message, from, to, kind: hasher.finish() }));
+                }
+                _ => {}
+            }
+        }
+        events
+    }
+
+    fn newest_message(&self) -> Option<MessageId> {
+        self.world.in_flight().iter().map(|(id, _)| *id).max()
+    }
+
+    fn player(&self, role: u8) -> Option<NodeId> {
+        self.world.player(role)
+    }
+
+    fn requests(&self) -> Vec<(NodeId, Payload)> {
+        requests::<L>(&self.world)
     }
 }

@@ -3,6 +3,7 @@
 //! A *plan* is a random schedule of faults and requests. It ends in a *quiet period*, in which all faults are repaired,
 //! so that liveness can be judged.
 
+use super::late_plan;
 use super::moment::{LessonSpec, Moment, Typed};
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::declarations::LieChoice;
@@ -27,6 +28,7 @@ const LIES_STREAM: u64 = 1 << 49;
 const FURTHER_STREAM: u64 = 1 << 51;
 /// A plan makes nodes lie fewer times than this.
 const LIARS_MAX: u64 = 6;
+const NO_WIPES: u64 = 0;
 
 /// The values of `is_started`: whether the nodes of a new run have already booted.
 pub(super) const BOOTED: bool = true;
@@ -91,6 +93,21 @@ impl Start {
 
     /// The random plan of `seed`, from here on. Disks fail only in the given ways.
     pub fn plan(&self, seed: u64, disk_faults: &[DiskFault]) -> Plan {
+        let mut plan = self.usual_plan(seed, disk_faults);
+        if (self.lesson.needs_late_messages)(&self.params) {
+            self.add_late_messages(&mut plan, seed, NO_WIPES);
+        }
+        plan
+    }
+
+    /// See [`late_plan::add_late_messages`].
+    pub fn add_late_messages(&self, plan: &mut Plan, seed: u64, wipes_max: u64) -> Micros {
+        let options = late_plan::Options { seed, setting: &self.setting(), now: self.now, wipes_max };
+        late_plan::add_late_messages(plan, self.moment.rehearsal(), &options)
+    }
+
+    /// [`Self::plan`] without late messages.
+    pub fn usual_plan(&self, seed: u64, disk_faults: &[DiskFault]) -> Plan {
         let setting = self.setting();
         let mut plan = plan(seed, &setting);
         plan.acts.extend(self.repairs(plan.quiet_from));
