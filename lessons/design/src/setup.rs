@@ -188,10 +188,10 @@ pub static PARAMS: [Param; 20] = [
     param!("variant", variants VARIANTS,
         help: ("Leaves out a rule that the design relies on.", "去掉设计所依赖的一条规则。")),
     param!("rule", built of RULES),
-    param!(edition,
+    param!(edition, newest: 3,
         help: (
-            "In edition 1, the backup can miss orders after a failover, and a standby can take a restore.",
-            "在第 1 版中，故障切换之后备份可能漏掉订单，备库也可能接受恢复。",
+            "In edition 1, the backup can miss orders after a failover, and a standby can take a restore. In editions 1 and 2, timers can run out too early if a slow node's clock changes its rate.",
+            "在第 1 版中，故障切换之后备份可能漏掉订单，备库也可能接受恢复。在第 1、2 版中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。",
         )),
 ];
 
@@ -240,7 +240,7 @@ impl Lesson for This {
             is_open: params.is_on(&PARAMS, "crowd"),
             followed: params.number(&PARAMS, "follow") as u32,
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
-            is_first_edition: params.is_first_edition(&PARAMS),
+            edition: params.edition(&PARAMS),
         }
     }
     fn config(_: &Params, seed: u64) -> WorldConfig {

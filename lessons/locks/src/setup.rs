@@ -142,10 +142,10 @@ static PARAMS: [Param; 14] = [
         help: ("Zero: a job starts only when you request it.", "0 表示只在你要求时才开始作业。")),
     param!(latency 1..=100, default: 20),
     param!("rule", built of RULES),
-    param!(edition,
+    param!(edition, newest: 3,
         help: (
-            "In edition 1, the queue's service recognises a repeated create, which ZooKeeper does not.",
-            "在第 1 版中，队列的锁服务认得出重复的创建请求，ZooKeeper 则不会。",
+            "In edition 1, the queue's service recognises a repeated create, which ZooKeeper does not. In editions 1 and 2, timers can run out too early if a slow node's clock changes its rate.",
+            "在第 1 版中，队列的锁服务认得出重复的创建请求，ZooKeeper 则不会。在第 1、2 版中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。",
         )),
 ];
 
@@ -176,6 +176,10 @@ impl Lesson for This {
 
     fn protocol(params: &Params) -> Locks {
         let chosen = params.of(&PARAMS);
+        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
+        if params.edition(&PARAMS) < 3 {
+            variants = variants.and(crate::protocol::DRIFT_RESCALES_SLOWNESS);
+        }
         let ms = |key| chosen.ms(key);
         let mode = chosen.place("mode", &[Mode::Lease, Mode::Queue, Mode::Redlock]);
         let usual = Locks::new(mode, chosen.count("workers"));
@@ -192,7 +196,7 @@ impl Lesson for This {
             fence: chosen.place("fence", &[usual.fence, Fence::Stamp, Fence::None]),
             checks: chosen.is_on("check"),
             herd: chosen.place("watch", &[false, true]),
-            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
+            variants,
             first_edition: params.is_first_edition(&PARAMS),
             ..usual
         }

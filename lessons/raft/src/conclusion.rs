@@ -7,10 +7,9 @@
 //! request is identified by its client and its sequence number.
 
 use crate::outlook::{Reach, best_connected, can_talk, client_obstacle, outlook};
-use crate::protocol::{Message, Note, Raft, Reply};
+use crate::protocol::{FIRST_EDITION, Message, Note, Raft, Reply};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
-use engine::protocols::variants::Variants;
 use engine::sim::{Input, NodeId, RecordId, What};
 use kit::session::{Aftermath, Conclusion};
 
@@ -140,7 +139,7 @@ fn explain_repeated_request(aftermath: &Aftermath<Raft>, leader: NodeId, lang: L
 fn explain_replaced_entry(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<Conclusion> {
     let world = aftermath.world;
     // A broken rule or a lost disk can undo a committed entry too.
-    if world.protocol().variants != Variants::NONE || world.last_data_loss().is_some() {
+    if !FIRST_EDITION.contains(world.protocol().variants) || world.last_data_loss().is_some() {
         return None;
     }
     let mut sentence = None;

@@ -1,9 +1,10 @@
 //! The properties of Raft: the five safety properties of the paper's figure 3, consistent votes and pre-votes, fresh
-//! reads, that an election and a commit happen, and progress after faults.
+//! reads and the rounds that confirm them, that an election and a commit happen, and progress after faults.
 
 mod claims;
 mod reads;
 mod released;
+mod rounds;
 #[cfg(test)]
 mod tests;
 mod votes;
@@ -11,7 +12,7 @@ mod votes;
 use super::RaftLesson;
 use super::RaftLesson as This;
 use super::setup::BROKEN;
-use crate::protocol::{Note, Raft};
+use crate::protocol::{Note, Raft, Reads};
 use claims::{Always, ElectionSafety, LeaderAppendOnly, LeaderCompleteness, LogMatching, StateMachineSafety};
 use engine::checks::linearizable::{Judged, judged_register};
 use engine::checks::{Watch, sometimes};
@@ -19,9 +20,10 @@ use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
 use kit::{Setting, find_in_notes, given, progress_monitor};
 use reads::FreshReads;
+use rounds::RoundsAnswered;
 use votes::{pre_vote_holds, vote_stands};
 
 /// Every option, with two clients that keep the log growing.
@@ -75,6 +77,14 @@ impl Claims for RaftLesson {
         kit::torn_writes(setting, random, on_clients)
     }
 
+    fn needs_late_messages(params: &Params) -> bool {
+        crate::setup::counts_old_rounds(params)
+    }
+
+    fn history_judge(_: &Params) -> Option<HistoryJudge<Raft>> {
+        Some(HistoryJudge::linearizable::<Self>())
+    }
+
     fn properties(params: &Params) -> Vec<Watch<Raft>> {
         let raft = Self::protocol(params);
         let mut all = properties();
@@ -82,6 +92,7 @@ impl Claims for RaftLesson {
             "pre-vote-holds" => raft.pre_vote,
             // The other properties cover reads that go through the log.
             "fresh-reads" => raft.reads_pass_the_log_by(),
+            "rounds-answered" => raft.reads != Reads::Log,
             _ => true,
         });
         all
@@ -128,6 +139,10 @@ pub fn properties() -> Vec<Watch<Raft>> {
             "Once a client knows that a value was replaced, no later read returns that value.",
             "读操作不会返回在它开始之前就已被替换、且有客户端知情的值。",
         ), FreshReads::default()).with_goal(released::fresh_reads()),
+        Watch::always("rounds-answered", Text::new("Only answered rounds count", "只计入真正答复过的轮次"), Text::new(
+            "A leader counts a round of heartbeats as answered only by servers that have received that round, or a later one, in its present term.",
+            "只有在本任期内收到过某一轮心跳或更晚一轮的服务器，领导者才会算作答复了这一轮。",
+        ), RoundsAnswered::default()).with_goal(released::rounds_answered()),
         Watch::sometimes("leader", Text::new("A leader", "选出领导者"), Text::new(
             "A server is elected leader.",
             "有服务器当选为领导者。",

@@ -2,7 +2,7 @@
 
 use super::RaftLesson;
 use super::RaftLesson as This;
-use crate::protocol::{Raft, Reads, Variant};
+use crate::protocol::{FIRST_EDITION, OLD_ROUND_COUNTED, Raft, Reads, Variant};
 use crate::{view, words};
 use engine::i18n::Text;
 use engine::sim::{Micros, WorldConfig};
@@ -150,6 +150,16 @@ broken! {
         example_settings: ["nodes" = 3, "write_every_ms" = 0],
         example_seed: 1,
     }
+    // `protocol` adds this variant's spare bit.
+    Variant::None => {
+        id: "old-round-counted",
+        label: ("Counts an earlier term's round", "把旧任期的心跳轮次也计入"),
+        settings: ["reads" = "index"],
+        breaks: "rounds-answered",
+        found_within_runs: 100,
+        example_settings: ["nodes" = 3],
+        example_seed: 1,
+    }
 }
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
@@ -181,7 +191,7 @@ built! {
 
 /// The lesson's parameters.
 #[rustfmt::skip]
-pub static PARAMS: [Param; 15] = [
+pub static PARAMS: [Param; 16] = [
     param!("nodes", one of [3, 5, 7, 9], default: 5,
         label: ("Servers", "服务器数"),
         help: ("A cluster of 2f + 1 servers survives the crash of any f.", "2f + 1 台服务器可以容忍任意 f 台崩溃。")),
@@ -258,7 +268,17 @@ pub static PARAMS: [Param; 15] = [
         default: "usual",
         label: ("Story", "故事"),
         help: ("Chooses the cards and the questions. The cluster is the same.", "只决定卡片和问题，集群不变。")),
+    param!(edition,
+        help: (
+            "In edition 1, a very late heartbeat can cause a stale read, and a distant spare may never join while clients write.",
+            "在第 1 版中，一条来得很晚的心跳可能导致读到旧值；客户端持续写入时，较远的备用服务器可能始终无法加入。",
+        )),
 ];
+
+/// Whether the variant is `old-round-counted`.
+pub fn counts_old_rounds(params: &Params) -> bool {
+    params.broken_variant(&PARAMS).is_some_and(|variant| variant.name == "old-round-counted")
+}
 
 /// The choices of the parameter `story`.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -304,6 +324,13 @@ impl Lesson for RaftLesson {
     fn protocol(params: &Params) -> Raft {
         let chosen = params.of(&PARAMS);
         let min = chosen.ms("election_min_ms");
+        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
+        if counts_old_rounds(params) {
+            variants = variants.and(OLD_ROUND_COUNTED);
+        }
+        if params.is_first_edition(&PARAMS) {
+            variants = variants.and(FIRST_EDITION);
+        }
         Raft {
             election_timeout_min: min,
             election_timeout_max: min + chosen.ms("election_spread_ms"),
@@ -314,7 +341,7 @@ impl Lesson for RaftLesson {
             no_op: chosen.is_on("no_op"),
             membership: chosen.is_on("membership"),
             snapshot_after: chosen.count("snapshot_after").into(),
-            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
+            variants,
             ..Raft::new(chosen.count("nodes"), chosen.count("clients"))
         }
     }

@@ -73,7 +73,7 @@ const HUNTED: &str = include_str!("hunted.txt");
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn a_hunt_finds_the_same_on_every_target() {
     let entry = lessons::find("raft").expect("the lesson is there");
-    let params = Params::defaults(entry.params).with(entry.params, "variant", 2);
+    let params = Params::defaults(entry.params).with_each(entry.params, &[("variant", 2), ("edition", 1)]);
     let params = params.expect("the variant is there");
     let run = (entry.open)(params, 5).expect("these parameters are allowed");
     let link = run.link().expect("a short run fits into a link");

@@ -16,7 +16,7 @@
 //!
 //! [Ongaro 2015]: https://groups.google.com/g/raft-dev/c/t4xj6dJTP6E
 
-use super::{Command, Disk, Index, Key, Log, Raft, Role, Server, Variant};
+use super::{BATCH_MAX, Command, Disk, Index, Key, Log, Raft, Role, Server, Variant};
 use engine::sim::{Cx, NodeId};
 
 /// The register that records whether the first server is a member; the other servers' registers
@@ -116,12 +116,21 @@ impl Raft {
 
     /// Whether the leader can begin a change now. If not, the client asks again.
     pub(super) fn may_change(&self, server: &Server, disk: &Disk, change: Change) -> bool {
-        let known = server.match_index.get(change.server.index());
-        let has_caught_up = known.is_some_and(|known| *known >= server.commit_index);
         let knows = Self::knows_what_is_committed(server, disk);
         Self::open_change(server, &disk.log).is_none()
             && (knows || self.variants.has(Variant::EarlyChange))
-            && (has_caught_up || !change.joins)
+            && (!change.joins || self.has_caught_up(server, change.server))
+    }
+
+    /// Whether a spare is ready to join (thesis section 4.2.1). While clients write, a distant one always lacks the
+    /// latest entries. So it is enough that it is answering, and lacks no more than one batch.
+    fn has_caught_up(&self, server: &Server, spare: NodeId) -> bool {
+        let Some(known) = server.match_index.get(spare.index()) else {
+            return false;
+        };
+        let lacking = server.commit_index.saturating_sub(*known);
+        let keeps_pace = server.answered.contains(&spare) && lacking <= BATCH_MAX as Index;
+        lacking == 0 || keeps_pace && !self.is_first_edition()
     }
 
     /// A removed leader steps down once its removal is committed (thesis section 4.2.2), and its

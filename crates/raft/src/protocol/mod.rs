@@ -44,6 +44,18 @@
 //!    be overwritten (figure 8), so it is committed only along with a later one (section 5.4.2).
 //! 4. *State machine safety* follows: nobody applies what a later leader could overwrite.
 //!
+//! # What ties a reply to its request
+//! A reply counts only if it has the term in which its receiver stands or leads. A server does each at most once in a
+//! term, since the term is on disk. So a vote, `Success` and `Conflict` answer a request of this term. `StaleTerm` does
+//! not: it refuses a request of an earlier term, and repeats that term's round of heartbeats. A leader ignores it.
+//!
+//! Within a term, `Success` names its index and a reply its round, so a late one claims no more than was true. A late
+//! `Conflict` only makes the leader send entries again. A pre-vote's reply names the term that was asked for, but not
+//! the attempt. It binds nobody, so an old one costs at most an election.
+//!
+//! A client's reply and a redirect name the request's number, which the client counts on disk. A late copy of a request
+//! is applied once. A client that loses its disk uses old numbers again, and gets an old answer or none.
+//!
 //! # What is decided here
 //! - Reads go through the log like writes, so they need no lease and no clock; thesis section 6.4 has two quicker ways,
 //!   which are options (`reads`). A new leader appends no entry of its own (figure 2 has none): entries of older terms
@@ -191,6 +203,16 @@ pub enum Variant {
 
 together!(Variant);
 
+/// The variant in which a leader takes the refusal of an earlier term's heartbeat for an answer to its present round. It
+/// is a spare bit and not a [`Variant`], because that enum is released.
+#[doc(hidden)]
+pub const OLD_ROUND_COUNTED: Variants<Variant> = Variants::of_bits(1 << 62);
+
+/// Raft as links of edition 1 play it. It has [`OLD_ROUND_COUNTED`], a spare can join only if it lacks no committed
+/// entry, and a leader that is the only member still waits for a reply.
+#[doc(hidden)]
+pub const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63).and(OLD_ROUND_COUNTED);
+
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
     pub const ALL: [Self; 17] = [
@@ -295,6 +317,10 @@ impl Raft {
         (self.servers..self.servers.saturating_add(self.clients)).map(NodeId)
     }
 
+    fn is_first_edition(&self) -> bool {
+        self.variants.contains(FIRST_EDITION)
+    }
+
     /// Every server but `me`.
     fn peers(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.server_ids().filter(move |&id| id != me)
@@ -380,6 +406,10 @@ impl Protocol for Raft {
             (server.role == Role::Leader).then_some((server.current_term, id))
         });
         leaders.max().map(|(_, id)| id)
+    }
+
+    fn separates_slowness_from_drift(&self) -> bool {
+        !self.is_first_edition()
     }
 }
 

@@ -130,7 +130,7 @@ impl Raft {
     pub(super) fn on_read(
         &self,
         server: &mut Server,
-        disk: &Disk,
+        disk: &mut Disk,
         (client, sequence): (NodeId, u64),
         key: Key,
         cx: &mut Cx<Self>,

@@ -1,8 +1,8 @@
 //! Log replication (section 5.3) and commitment (sections 5.3 and 5.4.2).
 
 use super::{
-    AppendEntries, AppendEntriesReply, AppendResult, Change, Command, Disk, Entry, Index, Log, Message, Note, Raft,
-    Reads, Role, Server, Timer, Variant,
+    AppendEntries, AppendEntriesReply, AppendResult, Change, Command, Disk, Entry, Index, Log, Message, Note,
+    OLD_ROUND_COUNTED, Raft, Reads, Role, Server, Timer, Variant,
 };
 use engine::protocols::register::Applied;
 use engine::sim::{Cx, NodeId};
@@ -13,12 +13,20 @@ pub const BATCH_MAX: usize = 64;
 impl Raft {
     /// Repeat during idle periods: send any entries that a follower lacks, or else an empty
     /// heartbeat (figure 2).
-    pub(super) fn on_heartbeat(&self, server: &mut Server, disk: &Disk, cx: &mut Cx<Self>) {
+    pub(super) fn on_heartbeat(&self, server: &mut Server, disk: &mut Disk, cx: &mut Cx<Self>) {
         self.begin_round(server, cx);
+        if !self.check_quorum {
+            server.answered.clear();
+        }
         for peer in self.peers(cx.me()) {
             self.send_append_entries(server, disk, peer, cx);
         }
         cx.arm(Timer::Heartbeat, self.heartbeat_interval());
+        // The only member is a majority by itself, and may never get a reply.
+        if !self.is_first_edition() && self.is_majority(&disk.log, |id| id == cx.me()) {
+            self.advance_commit_index(server, disk, cx);
+            self.answer_reads(server, disk, cx);
+        }
         self.leave(server, disk, cx);
     }
 
@@ -215,7 +223,11 @@ impl Raft {
         if server.role != Role::Leader || reply.term != server.current_term {
             return;
         }
-        if self.check_quorum && !server.answered.contains(&from) {
+        // This refusal has our term, but it answers a message of an earlier one, whose rounds had the same numbers.
+        if reply.result == AppendResult::StaleTerm && !self.variants.contains(OLD_ROUND_COUNTED) {
+            return;
+        }
+        if (self.check_quorum || self.membership) && !server.answered.contains(&from) {
             server.answered.push(from);
         }
         self.on_round_answered(server, disk, from, reply.round);

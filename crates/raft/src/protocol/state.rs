@@ -82,8 +82,8 @@ pub struct Server {
     pub next_index: Vec<Index>,
     /// Leaders: for each server, the highest index known to be on it.
     pub match_index: Vec<Index>,
-    /// Leaders: the servers that have replied since the last quorum check. `Raft::check_quorum`
-    /// only.
+    /// Leaders: the servers that have replied since the last quorum check, or without `Raft::check_quorum` since the
+    /// last round of heartbeats. Kept only for that check, and where servers can join.
     pub answered: Vec<NodeId>,
     /// Leaders: their rounds of heartbeats, and the reads that wait for them.
     pub rounds: Box<Rounds>,

@@ -135,6 +135,10 @@ fn stem(name: &str) -> String {
     name.trim_end_matches("ed").trim_end_matches('s').to_owned()
 }
 
+/// The variants that a lesson got after its release. A new task would change the marks of every course that sets all
+/// the lesson's tasks, and a new line would change a rule that students have built.
+const ADDED_LATER: [(&str, &str); 1] = [("raft", "old-round-counted")];
+
 /// Whether a task uses the variant, or a line of some rule corresponds to it.
 fn is_exercised(entry: &Entry, variant: &Choice) -> bool {
     let mut tasks = (entry.task_scripts)().into_iter();
@@ -145,7 +149,8 @@ fn is_exercised(entry: &Entry, variant: &Choice) -> bool {
 
 pub fn every_variant_is_the_matter_of_a_task_or_a_line_of_a_rule(entry: &Tested) {
     let mut variants = entry.variants();
-    let unused = variants.find(|variant| !is_exercised(entry, variant));
+    let unused = variants
+        .find(|variant| !is_exercised(entry, variant) && !ADDED_LATER.contains(&(entry.about.id, variant.name)));
     let unused = unused.map(|variant| variant.name);
     assert_eq!(unused, None, "{}", entry.about.id);
 }

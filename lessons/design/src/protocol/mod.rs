@@ -88,8 +88,9 @@ pub struct Shop {
     /// The request whose messages the stage labels. No handler reads it.
     pub(crate) followed: u32,
     pub(crate) variants: Variants<Variant>,
-    /// For old links: the backup trusts a replaced primary, and a standby takes a restore.
-    pub(crate) is_first_edition: bool,
+    /// In edition 1, the backup trusts a replaced primary, and a standby takes a restore. Editions 1 and 2 have the first
+    /// edition of Raft.
+    pub(crate) edition: i64,
 }
 
 /// The memory of a part.
@@ -170,6 +171,10 @@ impl Protocol for Shop {
 
     fn node_count(&self) -> u16 {
         self.design.node_count()
+    }
+
+    fn separates_slowness_from_drift(&self) -> bool {
+        self.edition >= 3
     }
 
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {

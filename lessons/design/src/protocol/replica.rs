@@ -10,6 +10,7 @@
 use super::database::{append, store};
 use super::{Call, Disk, Entry, Message, Note, Orders, PRIMARY, Part, Shop, Timer};
 use ::raft::protocol::{self as raft, Command, Index, Key, Raft, Role};
+use engine::protocols::variants::Variants;
 use engine::sim::{Cx, Effects, Micros, NodeId, Protocol, TimerOp};
 use std::collections::VecDeque;
 
@@ -17,7 +18,7 @@ use std::collections::VecDeque;
 const ORDER: Key = Key(0);
 const DELETION: Key = Key(1);
 
-fn settings() -> Raft {
+fn settings(edition: i64) -> Raft {
     let (servers, clients) = (3, 0);
     Raft {
         election_timeout_min: Micros::from_ms(300),
@@ -25,6 +26,7 @@ fn settings() -> Raft {
         pre_vote: true,
         check_quorum: true,
         no_op: true,
+        variants: if edition < 3 { raft::FIRST_EDITION } else { Variants::NONE },
         ..Raft::new(servers, clients)
     }
 }
@@ -72,15 +74,22 @@ pub fn covers(one: &Message, other: &Message) -> bool {
 }
 
 /// Runs one of Raft's handlers with this node's clocks and random numbers.
-fn run<T>(cx: &mut Cx<Shop>, effects: &mut Effects<Raft>, handler: impl FnOnce(&Raft, &mut Cx<Raft>) -> T) -> T {
+fn run<T>(
+    edition: i64,
+    cx: &mut Cx<Shop>,
+    effects: &mut Effects<Raft>,
+    handler: impl FnOnce(&Raft, &mut Cx<Raft>) -> T,
+) -> T {
     let monotonic_us = cx.monotonic_us();
     let inner = Cx::new(in_raft(cx.me()), cx.now_us(), cx.lie(), cx.random(), effects);
-    handler(&settings(), &mut inner.with_monotonic_us(monotonic_us))
+    handler(&settings(edition), &mut inner.with_monotonic_us(monotonic_us))
 }
 
 /// A Raft server, and the orders that wait for a majority.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
+    /// The shop's edition.
+    edition: i64,
     node: raft::Node,
     waiting: VecDeque<Waiting>,
 }
@@ -96,8 +105,8 @@ impl Replica {
     /// The first database stands for election at once, so that the shop opens with the usual primary.
     pub(super) fn boot(shop: &Shop, disk: &mut Disk, cx: &mut Cx<Shop>) -> Self {
         let mut effects = Effects::new();
-        let node = run(cx, &mut effects, |raft, cx| raft.boot(&mut disk.raft, cx));
-        let mut replica = Self { node, waiting: VecDeque::new() };
+        let node = run(shop.edition, cx, &mut effects, |raft, cx| raft.boot(&mut disk.raft, cx));
+        let mut replica = Self { edition: shop.edition, node, waiting: VecDeque::new() };
         replica.pass_on(shop, disk, effects, cx);
         if cx.me() == PRIMARY && disk.raft.current_term == 0 {
             cx.arm(Timer::Raft(raft::Timer::Election), Micros::ZERO);
@@ -122,13 +131,15 @@ impl Replica {
         cx: &mut Cx<Shop>,
     ) {
         let mut effects = Effects::new();
-        run(cx, &mut effects, |raft, cx| raft.on_message(&mut self.node, &mut disk.raft, in_raft(from), message, cx));
+        run(self.edition, cx, &mut effects, |raft, cx| {
+            raft.on_message(&mut self.node, &mut disk.raft, in_raft(from), message, cx)
+        });
         self.pass_on(shop, disk, effects, cx);
     }
 
     pub(super) fn on_timer(&mut self, shop: &Shop, disk: &mut Disk, timer: raft::Timer, cx: &mut Cx<Shop>) {
         let mut effects = Effects::new();
-        run(cx, &mut effects, |raft, cx| raft.on_timer(&mut self.node, &mut disk.raft, timer, cx));
+        run(self.edition, cx, &mut effects, |raft, cx| raft.on_timer(&mut self.node, &mut disk.raft, timer, cx));
         self.pass_on(shop, disk, effects, cx);
         if timer == raft::Timer::Heartbeat && self.leads() {
             announce(shop, disk, cx);
@@ -153,7 +164,9 @@ impl Replica {
             let request = raft::Message::ClientRequest { sequence: disk.raft.log.last_index() + 1, command };
             // An append carries the unacknowledged entries, so only the last change's messages need to be sent.
             effects.sends.clear();
-            run(cx, &mut effects, |raft, cx| raft.on_message(&mut self.node, &mut disk.raft, cx.me(), &request, cx));
+            run(self.edition, cx, &mut effects, |raft, cx| {
+                raft.on_message(&mut self.node, &mut disk.raft, cx.me(), &request, cx)
+            });
         }
         self.pass_on(shop, disk, effects, cx);
     }

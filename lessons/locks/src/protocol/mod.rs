@@ -87,6 +87,10 @@ pub enum Variant {
 
 together!(Variant);
 
+/// In editions 1 and 2, a change of drift also rescales a slow node's delay. This is a spare bit and not a [`Variant`], because
+/// it is no part of the algorithm.
+pub(crate) const DRIFT_RESCALES_SLOWNESS: Variants<Variant> = Variants::of_bits(1 << 63);
+
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
     pub const ALL: [Self; 7] = [
@@ -249,6 +253,10 @@ impl Protocol for Locks {
 
     fn node_count(&self) -> u16 {
         self.servers + 1 + self.workers
+    }
+
+    fn separates_slowness_from_drift(&self) -> bool {
+        !self.variants.contains(DRIFT_RESCALES_SLOWNESS)
     }
 
     fn boot(&self, disk: &mut Disk, cx: &mut Context) -> Node {

@@ -1,6 +1,7 @@
 //! The tests that every lesson passes.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod drift;
 mod practice;
 
 testkit::lesson_tests!(lesson_locks::ENTRY, lacks {});

@@ -217,13 +217,15 @@ impl<P: Protocol> World<P> {
         let slot = &mut self.slots[id.index()];
         let before = slot.clock.clone();
         slot.clock.set_drift(now, ppm);
+        // A slow node's delay is part of `fire_at`, but its clock does not measure it.
+        let delay = if self.protocol.separates_slowness_from_drift() { slot.slow } else { Micros::ZERO };
         // In the order in which they were to fire.
         let mut moved: LiteMap<_, (Micros, P::Timer)> = LiteMap::new();
         for (timer, armed) in slot.timers.iter_mut() {
             // A paused node's timer may be overdue; it stays due when it was.
-            if armed.fire_at > now {
-                let left = before.to_local(armed.fire_at - now);
-                armed.fire_at = now + slot.clock.to_global(left);
+            if armed.fire_at > now + delay {
+                let left = before.to_local(armed.fire_at - delay - now);
+                armed.fire_at = now + slot.clock.to_global(left) + delay;
             }
             if let Some(key) = armed.queued.take() {
                 moved.insert(key, (armed.fire_at, timer.clone()));
