@@ -130,9 +130,9 @@ const RULES: &[Rule] = &[
         let candidacy = [it.subject(), "starts an election"];
         Some(word_after(&it.until(won, &candidacy).last()?.words, "term ") == word_after(&won.words, "term "))
     }),
-    ("consistent-hashing", "was written twice", |it| {
-        let (repeat, second) = (it.credits(&[&format!("{} sends", it.said("because "))])?, it.credited.last()?);
-        let written = format!("{} is written", it.subject());
+    ("consistent-hashing", "was written only once", |it| {
+        let (repeat, second) = (it.credits(&[&format!("{} sends", it.subject())])?, it.credited.last()?);
+        let written = format!("{} is written", it.said(", so "));
         Some(second.words.contains(&written) && it.until(repeat, &["lost from", &written]).count() > 0)
     }),
     ("transactions", "is not in doubt, because", |it| {

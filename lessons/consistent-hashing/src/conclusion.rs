@@ -18,7 +18,7 @@ pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> Conclusion {
         (Some(words), None) | (None, Some(words)) => words.into(),
         (None, None) => {
             let of_ring = delayed_change(aftermath, lang).or_else(|| membership(aftermath, lang));
-            let reason = of_ring.map(Conclusion::from).or_else(|| written_twice(aftermath, lang));
+            let reason = of_ring.map(Conclusion::from).or_else(|| repeated_write(aftermath, lang));
             let outlook = outlook(world, lang).sentence;
             match reason.or_else(|| Some(after_drop(aftermath, lang)?.into())) {
                 Some(reason) => reason.then(&outlook, lang),
@@ -130,9 +130,10 @@ fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     })
 }
 
-/// Says that a write whose answer was dropped has been sent again, and so has got a second version.
-fn written_twice(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<Conclusion> {
-    let (_, _, Message::Done(_, answer) | Message::Answer(_, answer)) = aftermath.dropped? else { return None };
+/// Says that a write whose answer was dropped has been sent again, and whether it has got a second version.
+fn repeated_write(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<Conclusion> {
+    let (_, _, dropped) = aftermath.dropped?;
+    let (Message::Done(number, answer) | Message::Answer(number, answer)) = dropped else { return None };
     let Reply::Written(key, first) = *answer else { return None };
     let (world, mut repeat) = (aftermath.world, None);
     // With further clients or a further request, a later write of the key may be another one.
@@ -140,14 +141,31 @@ fn written_twice(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<Conclusion> {
     for record in records.filter(|_| world.protocol().client_ids().count() == 1) {
         let What::Sent { from, payload, .. } = &record.what else { continue };
         match **payload {
-            Message::Ask(..) => repeat = repeat.or(Some((record.id, *from))),
-            Message::Write { key: written, .. } if written == key => repeat = repeat.or(Some((record.id, *from))),
+            Message::Ask(asked, _) if asked == *number && matches!(dropped, Message::Answer(..)) => {
+                repeat = repeat.or(Some((record.id, *from)));
+            }
+            Message::Write { call, .. } if call == *number && matches!(dropped, Message::Done(..)) => {
+                repeat = repeat.or(Some((record.id, *from)));
+            }
             Message::Done(_, Reply::Written(written, second)) if written == key && second.counter > first.counter => {
+                if !world.protocol().is_before_third_edition() {
+                    return None;
+                }
                 let (repeat, sender) = repeat?;
                 let sentence = say!(
                     lang,
                     "{key} was written twice with the same value, because {} got no answer and sent the write again.",
                     "{key} 被写入了两次，值相同，因为 {} 没有收到答复，重发了这次写入。",
+                    HashingLesson::name(world, sender)
+                );
+                return Some(Conclusion::new(sentence, &[repeat, record.id]));
+            }
+            Message::Done(_, second) if second == *answer && !world.protocol().is_before_third_edition() => {
+                let Some((repeat, sender)) = repeat else { continue };
+                let sentence = say!(
+                    lang,
+                    "{} got no answer and sent the write again. It was recognised, so {key} was written only once.",
+                    "{} 没有收到答复，重发了这次写入。重发的写入被认了出来，所以 {key} 只写入了一次。",
                     HashingLesson::name(world, sender)
                 );
                 return Some(Conclusion::new(sentence, &[repeat, record.id]));
@@ -175,7 +193,7 @@ fn after_drop(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
                 "R1 会重发变更，直到每个成员都确认。"
             )
         }
-        Message::Fetch { .. } | Message::Transfer(..) => {
+        Message::Fetch { .. } | Message::Transfer(..) | Message::Handover(..) => {
             say!(lang, "A node asks for its keys again until it has them.", "节点会反复索取它的键，直到拿到为止。")
         }
         _ => say!(lang, "A request that gets no answer is sent again.", "得不到答复的请求会被重发。"),

@@ -4,6 +4,9 @@
 //! The keeper is the router that commits each new ring, a `View`, under a higher number, its epoch. `unless` withdraws
 //! a guarantee once its assumption is broken, and `regardless` still reports the damage.
 
+mod readable;
+mod writes;
+
 use super::setup::BROKEN;
 use super::{Ch, HashingLesson};
 use crate::protocol::placement::{Ring, Scheme, capacity};
@@ -13,12 +16,12 @@ use engine::checks::linearizable::{Judged, Register, Told, Value, judged, record
 use engine::checks::{Watch, sometimes};
 use engine::explore::Planned;
 use engine::explore::random::Setting;
-use engine::i18n::{Text, say, text};
-use engine::sim::{Micros, NodeId, Random, Record, World, sort_few};
+use engine::i18n::{Text, text};
+use engine::sim::{Micros, NodeId, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{answers, bilingual, find_in_notes, join_with, noted, progress_monitor, stateful_monitor, wiped};
-use litemap::LiteMap;
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::{answers, find_in_notes, noted, progress_monitor, stateful_monitor, wiped};
+use readable::{Assumptions, Readable};
 
 impl Claims for HashingLesson {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -52,6 +55,9 @@ impl Claims for HashingLesson {
             _ => true,
         });
         all
+    }
+    fn history_judge(_: &Params) -> Option<HistoryJudge<Ch>> {
+        Some(HistoryJudge::new(writes::replaced_read).until(ends_fresh_reads))
     }
     /// In every second plan, a storage node loses its disk, unless that holds the only copies.
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
@@ -92,14 +98,11 @@ fn properties() -> Vec<Watch<Ch>> {
                 "While fewer than R replicas of a key are down or wiped, a running replica has the last acknowledged write, and a read that uses the current ring finds it.",
                 "只要一个键宕机或被清空的副本少于 R 个，运行中的副本里就有它最后一次确认的写入；按当前的环读取，也总能读到。",
             ),
-            stateful_monitor(unreadable),
+            kit::quiet_after(stateful_monitor(Assumptions::broken), stateful_monitor(Readable::unreadable)),
         )
-        .unless(stateful_monitor(|(epoch, acknowledged): &mut (u64, Acknowledged), world, records| {
-            let gone = on_no_disk(acknowledged, world, records);
-            ring_lost(epoch, world, records)
-                .or(gone.map(|_| Text::new("every disk with a copy of a key lost it.", "存有某个键的所有磁盘都丢失了它。")))
-        }))
-        .regardless(stateful_monitor(on_no_disk)),
+        .unless(stateful_monitor(Assumptions::broken))
+        .regardless(stateful_monitor(Readable::regardless))
+        .with_goal(stateful_monitor(readable::by_versions)),
         Watch::always(
             "affected-arcs",
             Text::new("Only the affected arcs move", "只移动受影响的弧段"),
@@ -150,7 +153,8 @@ fn properties() -> Vec<Watch<Ch>> {
                 let (key, _) = written(records).next()?;
                 Some(text!("A write of {key} was acknowledged.", "对 {key} 的写入得到确认。"))
             }),
-        ),
+        )
+        .unless(sometimes(without_replicas)),
     ]
 }
 
@@ -189,98 +193,29 @@ fn failed_over(_: NodeId, note: &Note) -> Option<Text> {
     Some(text!("The request for {key} went on to S{to}, a replica.", "{key} 改向副本 S{to} 请求。"))
 }
 
-/// Reports that the keeper's epoch has fallen, which happens only if its disk loses data.
-fn ring_lost(epoch: &mut u64, world: &World<Ch>, _: &[Record<Ch>]) -> Option<Text> {
-    let now = ring_now(world)?.epoch();
-    (now < core::mem::replace(epoch, now))
-        .then(|| Text::new("the keeper lost the ring from its disk.", "管理者丢失了磁盘上的环。"))
+/// Whether a read is served by an old ring, or a disk other than a storage node's loses data.
+fn ends_fresh_reads(world: &World<Ch>, records: &[Record<Ch>]) -> bool {
+    let epoch_now = ring_now(world).map_or(0, View::epoch);
+    noted(records, |_, note| matches!(note, Note::Served(_, epoch, _) if *epoch != epoch_now))
+        || world.last_data_loss().is_some_and(|loss| !world.protocol().is_storage(loss.node))
 }
 
-/// The last version of each key that was acknowledged.
-type Acknowledged = LiteMap<Key, Version>;
-
-fn acknowledge(acknowledged: &mut Acknowledged, records: &[Record<Ch>]) {
-    for (key, version) in written(records) {
-        let known = acknowledged.entry(key).or_insert(version);
-        *known = version.max(*known);
-    }
-}
-
-/// An acknowledged write whose last copy a disk loses in this step.
-fn on_no_disk(acknowledged: &mut Acknowledged, world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
-    acknowledge(acknowledged, records);
-    kit::data_loss(world, records)?;
-    let is_kept =
-        |key: Key, version| world.slots().iter().any(|it| it.disk.item(key).is_some_and(|it| it.version >= version));
-    let (key, _) = acknowledged.iter().find(|(key, version)| !is_kept(**key, **version))?;
-    Some(text!("No node has the confirmed write of {key} any more.", "已没有节点保存 {key} 那次已确认的写入。"))
-}
-
-/// Tracks acknowledged writes, and looks for a key that cannot be read back as acknowledged.
-fn unreadable(acknowledged: &mut Acknowledged, world: &World<Ch>, records: &[Record<Ch>]) -> Option<Text> {
-    acknowledge(acknowledged, records);
-    find_in_notes(records, |id, note| stale_read(acknowledged, world, id, note))
-        .or_else(|| on_no_running_replica(acknowledged, world))
-}
-
-/// Reports an acknowledged write that no running replica has, although fewer nodes have failed than it has copies.
-fn on_no_running_replica(acknowledged: &Acknowledged, world: &World<Ch>) -> Option<Text> {
-    let view = ring_now(world)?;
-    let promised = usize::from(world.protocol().replicas).min(view.members.nodes.len());
-    acknowledged.iter().find_map(|(key, version)| {
-        let replicas = view.replicas(*key);
-        let has = |id: &NodeId| {
-            let slot = world.slot(*id).filter(|slot| slot.node.is_some());
-            let item = slot.and_then(|slot| slot.disk.item(*key));
-            item.is_some_and(|item| item.version >= *version)
-        };
-        // The usual case: a running replica has the write.
-        if replicas.iter().any(has) {
-            return None;
-        }
-        // A node that lost its disk is as good as down until it is up to date again.
-        let is_down_or_wiped = |id: &&NodeId| {
-            let slot = world.slot(**id);
-            slot.is_none_or(|slot| slot.node.is_none() || slot.disk.synced_epoch == 0)
-        };
-        let mut machines = replicas.to_vec();
-        sort_few(&mut machines);
-        machines.dedup();
-        let down = machines.iter().filter(is_down_or_wiped).count();
-        (down < promised).then(|| {
-            bilingual(|lang| {
-                let names = machines.iter().map(|id| node_label(*id));
-                let names = join_with(names, lang.pick(", ", "、"));
-                if promised == 1 {
-                    return say!(
-                        lang,
-                        "A client was told that {key} is stored. The ring keeps its only copy on {names}, and it cannot be read now.",
-                        "客户端已得知 {key} 存好了。环把它唯一的副本放在 {names} 上，现在却读不到。"
-                    );
-                }
-                say!(
-                    lang,
-                    "A client was told that {key} is stored. The ring keeps its {promised} copies on {names}, and none of them can be read now.",
-                    "客户端已得知 {key} 存好了。环把它的 {promised} 份副本放在 {names} 上，现在却一份也读不到。"
-                )
-            })
-        })
-    })
-}
-
-/// Reports a read in the current ring that misses the last acknowledged write.
-fn stale_read(acknowledged: &Acknowledged, world: &World<Ch>, id: NodeId, note: &Note) -> Option<Text> {
-    let Note::Served(key, epoch, found) = note else {
-        return None;
+/// Reports a key whose replicas have all lost their disks. Nobody can hand it over, so the ring cannot change.
+fn without_replicas(world: &World<Ch>, _: &[Record<Ch>]) -> Option<Text> {
+    world.last_data_loss()?;
+    let ring = ring_now(world)?;
+    let is_empty = |id: &NodeId| {
+        let disk = &world.slots()[id.index()].disk;
+        // Such a node has merely missed the commit.
+        let is_prepared = disk.pending.as_ref().is_some_and(|next| next.prepared && next.view.epoch() == ring.epoch());
+        disk.synced_epoch == 0 && !is_prepared
     };
-    let last = acknowledged.get(key)?;
-    let is_old = found.is_none_or(|found| found < *last);
-    (is_old && *epoch == ring_now(world)?.epoch()).then(|| {
-        text!(
-            "A client was told that its value of {key} is stored. But S{id} was asked for {key} and does not have it.",
-            "客户端已得知 {key} 的值存好了，向 S{id} 读取 {key}，它却没有这个值。"
-        )
-    })
+    let mut keys = world.protocol().key_ids();
+    let key = keys.find(|key| ring.epoch() > 0 && ring.replicas(*key).iter().all(is_empty))?;
+    Some(text!(
+        "every replica of {key} lost its disk, so no node can hand that key over to the next ring.",
+        "{key} 的所有副本都丢失了磁盘，没有节点能把它移交给下一个环。"
+    ))
 }
 
 /// Remembers the ring that was committed before. Looks for a key that got a new owner, which had not

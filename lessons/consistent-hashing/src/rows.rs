@@ -57,12 +57,12 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             description: ("not ready, try again", "尚未就绪，请稍后再试"),
         }
         // The Code tab shows `admit`, since the point of interest is which writes may be stored.
-        Store { key, item, .. } => {
+        Store { key, item, .. } | Replicate { key, item, .. } => {
             kind: Data, exchange: Asks, letters: "S", handler: "admit",
             label: ("copy", "复制"), chip: chip(key),
             description: ("store {key} = {}", "存储副本 {key} = {}", item.value),
         }
-        Stored(_) => {
+        Stored(_) | Holds { .. } => {
             kind: Data, exchange: Acks, letters: "S+", handler: "on_stored",
             label: ("copied", "已复制"),
             description: ("stored", "已存储"),
@@ -97,17 +97,27 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             label: ("use ring {epoch}", "启用环 {epoch}"),
             description: ("the ring is {epoch}: {}", "当前的环是 {epoch}：{}", labels(nodes)),
         }
+        Hello(_) => {
+            kind: Control, exchange: Asks, letters: "O?", handler: "on_router_message",
+            label: ("which ring?", "当前是哪个环？"),
+            description: ("my disk is empty; which ring is in use?", "我的磁盘是空的，当前用的是哪个环？"),
+        }
+        Welcome(_, Members { epoch, .. }) => {
+            kind: Control, exchange: Answers, letters: "O", handler: "on_message_at_new_disk",
+            label: ("ring {epoch}", "环 {epoch}"),
+            description: ("ring {epoch} is in use", "当前用的是环 {epoch}"),
+        }
         Fetch { keys, .. } => {
             kind: Data, exchange: Asks, letters: "F", handler: "on_fetch",
             label: ("asks for {}", "索取 {}", counted(keys.len(), lang)),
             description: ("asks for {} keys: {}", "索取 {} 个键：{}", keys.len(), first(keys.iter())),
         }
-        Transfer(_, items) if items.len() == 1 => {
+        Transfer(_, items) | Handover(_, items, _) if items.len() == 1 => {
             kind: Data, exchange: Answers, letters: "T", handler: "on_transfer",
             label: ("copy", "复制"), chip: chip(&items[0].0),
             description: ("hands 1 key over: {}", "移交 1 个键：{}", items[0].0),
         }
-        Transfer(_, items) => {
+        Transfer(_, items) | Handover(_, items, _) => {
             kind: Data, exchange: Answers, letters: "T", handler: "on_transfer",
             label: ("copy {} keys", "复制 {} 个键", items.len()),
             description: (

@@ -119,10 +119,10 @@ pub static PARAMS: [Param; 12] = [
         label: ("Each client asks every", "客户端自动请求间隔"),
         help: ("Zero: clients send requests only when you tell them to.", "0 表示只在你要求时才发请求。")),
     param!("rule", built of RULES),
-    param!(edition,
+    param!(edition, newest: 3,
         help: (
-            "In edition 1, a ring of only R nodes never refills a node that lost its disk.",
-            "在第 1 版中，只有 R 个节点的环不会为丢失磁盘的节点补回数据。",
+            "In edition 1, a ring of only R nodes never refills a node that lost its disk. In editions 1 and 2, a repeated write can undo a later one, and a new disk can miss a write.",
+            "在第 1 版中，只有 R 个节点的环不会为丢失磁盘的节点补回数据。在第 1、2 版中，重发的写入可能覆盖更晚的写入，新磁盘也可能漏掉写入。",
         )),
     param!("story",
         among ["usual" => ("Nodes join", "节点加入"), "virtual-nodes" => ("Virtual nodes", "虚拟节点")],
@@ -180,6 +180,9 @@ impl Lesson for HashingLesson {
         let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         if params.is_first_edition(&PARAMS) {
             variants = variants.and(Variant::FirstEdition.into());
+        }
+        if params.edition(&PARAMS) < 3 {
+            variants = variants.and(crate::protocol::BEFORE_THIRD_EDITION);
         }
         let base = Ch { client_period: chosen.ms("ask_every_ms"), variants, ..Ch::new(chosen.count("nodes")) };
         if is_idea(params) {

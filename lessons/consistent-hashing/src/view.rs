@@ -109,6 +109,10 @@ pub fn rows(config: &Ch, id: NodeId, slot: &Slot<Ch>, lang: Lang) -> Vec<ViewRow
     if config.is_storage(id) {
         let items = config.key_ids().filter_map(|key| Some(format!("{key}={}", disk.item(key)?.value)));
         add("items", "存储的键", joined(items, " "), ON_DISK);
+        let receipts = config.key_ids().flat_map(|key| config.receipts(disk, key));
+        let receipts =
+            receipts.map(|it| format!("{}: C{} #{}", it.key, it.client.0 - config.first_client() + 1, it.number));
+        add("receipts", "回执", joined(receipts, ", "), ON_DISK);
         add("ring", "环", members(&disk.view.members), ON_DISK);
         add("next ring", "下一个环", pending, ON_DISK);
         add("in sync for", "已同步到环", disk.synced_epoch.to_string(), ON_DISK);

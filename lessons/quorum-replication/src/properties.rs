@@ -6,6 +6,7 @@
 //! `regardless` still detects a violation then, so that the page can mention it. `with_goal` keeps an earlier release's
 //! monitor for tasks, so that no mark changes.
 
+mod limits;
 mod promises;
 mod released;
 #[cfg(test)]
@@ -94,7 +95,8 @@ impl Claims for This {
 /// The properties that the configuration guarantees, in their initial state.
 pub fn properties(quorums: &Quorums) -> Vec<Watch<Quorums>> {
     let is_strict = quorums.r + quorums.w > quorums.homes && !quorums.sloppy;
-    let mut all = every_property();
+    let mut all = guarantees();
+    all.extend(other_properties());
     all.retain(|watch| match watch.id {
         "fresh-read" => is_strict,
         "new-stays" => is_strict && quorums.repair == Repair::Before,
@@ -106,7 +108,8 @@ pub fn properties(quorums: &Quorums) -> Vec<Watch<Quorums>> {
     all
 }
 
-fn every_property() -> Vec<Watch<Quorums>> {
+/// The properties that must hold after every step.
+fn guarantees() -> Vec<Watch<Quorums>> {
     vec![
         Watch::always(
             "fresh-read",
@@ -115,11 +118,11 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "A read knows of every write that was answered before the read began.",
                 "凡是在读取开始之前就已答复的写入，读取都知道。",
             ),
-            stateful_monitor(promises::stale_read),
+            kit::quiet_after(stateful_monitor(limits::writes_at_risk), stateful_monitor(promises::stale_read)),
         )
         .with_goal(released::fresh_reads())
         .regardless(stateful_monitor(promises::stale_regardless))
-        .unless(stateful_monitor(promises::too_many_lost)),
+        .unless(stateful_monitor(limits::writes_unclaimed)),
         Watch::always(
             "no-lost-write",
             Text::new("No answered write is lost", "已答复的写入不会丢失"),
@@ -127,19 +130,22 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "An answered value stays on some disk until somebody who has seen it writes again.",
                 "已答复的值始终留在某个磁盘上，直到见过它的客户端再次写入。",
             ),
-            stateful_monitor(promises::no_lost_write),
+            kit::quiet_after(stateful_monitor(limits::writes_at_risk), stateful_monitor(promises::no_lost_write)),
         )
+        .with_goal(released::no_lost_writes())
         .regardless(stateful_monitor(promises::lost_regardless))
-        .unless(stateful_monitor(promises::too_many_lost)),
+        .unless(stateful_monitor(limits::writes_unclaimed)),
         Watch::always(
             "true-siblings",
             Text::new("Only real conflicts", "只保留真正的冲突"),
             Text::new(
-                "If a server holds two values, neither writer had seen the other value.",
-                "一台服务器若同时保存两个值，则两个写入者都没有见过对方的值。",
+                "If a server holds two values, neither writer remembered the other value from its last answer.",
+                "一台服务器若同时保存两个值，则两个写入者都不记得自己得到的最近一次答复中有对方的值。",
             ),
-            stateful_monitor(promises::true_siblings),
-        ),
+            kit::quiet_after(stateful_monitor(limits::mistaken_request), stateful_monitor(promises::true_siblings)),
+        )
+        .regardless(stateful_monitor(promises::true_siblings))
+        .unless(stateful_monitor(limits::mistaken_request)),
         Watch::always(
             "new-stays",
             Text::new("No old value after a new one", "先新之后不再旧"),
@@ -147,9 +153,16 @@ fn every_property() -> Vec<Watch<Quorums>> {
                 "What one read has returned, every later read knows of.",
                 "一次读取返回过的内容，之后的每次读取都知道。",
             ),
-            stateful_monitor(promises::reversal),
+            kit::quiet_after(stateful_monitor(limits::reads_at_risk), stateful_monitor(promises::reversal)),
         )
-        .unless(stateful_monitor(promises::too_many_lost)),
+        .regardless(stateful_monitor(promises::reversal_regardless))
+        .unless(stateful_monitor(limits::reads_unclaimed)),
+    ]
+}
+
+/// The properties that say what can be seen to happen, and what happens in the end.
+fn other_properties() -> Vec<Watch<Quorums>> {
+    vec![
         Watch::sometimes(
             "conflict",
             Text::new("A conflict is found", "发现冲突"),

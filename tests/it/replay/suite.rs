@@ -325,7 +325,7 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "keys are written, a node joins, another leaves",
         lesson: "consistent-hashing",
-        params: &[],
+        params: &[("edition", 2)],
         seed: 1,
         script: "100ms request C1 fill\n3s request R1 join S6\n4s request R1 leave S2\n6s end",
         digest: "d1d1f6323d868aa1",
@@ -333,7 +333,7 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "an owner crashes, is read past, left out and taken in again",
         lesson: "consistent-hashing",
-        params: &[],
+        params: &[("edition", 2)],
         seed: 2,
         script: "100ms request C1 put k1 1\n300ms crash S4\n310ms request C1 get k1\n4s restart S4\n8s end",
         digest: "91b96a852bd7d5a0",
@@ -341,7 +341,7 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "bounded loads, two replicas, a disk is lost",
         lesson: "consistent-hashing",
-        params: &[("scheme", 2), ("replicas", 2), ("nodes", 6)],
+        params: &[("scheme", 2), ("replicas", 2), ("nodes", 6), ("edition", 2)],
         seed: 3,
         script: "100ms request C1 fill\n3s crash S1\n3100ms wipe S1\n7s end",
         digest: "3b3191d3e1c3bb46",
@@ -349,7 +349,7 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "rendezvous, a router cut off from the keeper",
         lesson: "consistent-hashing",
-        params: &[("scheme", 3), ("ask_every_ms", 200)],
+        params: &[("scheme", 3), ("ask_every_ms", 200), ("edition", 2)],
         seed: 4,
         script: "100ms cut R1>R2\n200ms request R1 join S6\n3s heal all\n5s end",
         digest: "45d7aa31309a8de7",
@@ -357,7 +357,7 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "jump",
         lesson: "consistent-hashing",
-        params: &[("scheme", 4), ("clients", 2), ("ask_every_ms", 150)],
+        params: &[("scheme", 4), ("clients", 2), ("ask_every_ms", 150), ("edition", 2)],
         seed: 5,
         script: "500ms request R1 join S7\n3s end",
         digest: "440f1b61c42057a3",
@@ -365,7 +365,7 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "maglev",
         lesson: "consistent-hashing",
-        params: &[("scheme", 5), ("nodes", 8)],
+        params: &[("scheme", 5), ("nodes", 8), ("edition", 2)],
         seed: 6,
         script: "100ms request C1 fill\n2s request R1 leave S3\n5s end",
         digest: "84837244d5ff2a20",
@@ -373,7 +373,7 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "modulo: almost every key moves",
         lesson: "consistent-hashing",
-        params: &[("variant", 1)],
+        params: &[("variant", 1), ("edition", 2)],
         seed: 7,
         script: "100ms request C1 fill\n3s request R1 join S6\n5s end",
         digest: "52bd922e715bc3f8",
@@ -381,7 +381,7 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "a router with a stale ring",
         lesson: "consistent-hashing",
-        params: &[("variant", 4)],
+        params: &[("variant", 4), ("edition", 2)],
         seed: 8,
         script: "100ms request R1 join S6\n600ms request C1 put k5 1\n900ms request C1 get k5\n2s end",
         digest: "0fd2ab0d07e95415",
@@ -446,7 +446,14 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "decorrelated jitter and a percentage",
         lesson: "retry",
-        params: &[("clients", 5), ("ask_every_ms", 300), ("jitter", 3), ("budget", 2), ("budget_percent", 20)],
+        params: &[
+            ("clients", 5),
+            ("ask_every_ms", 300),
+            ("jitter", 3),
+            ("budget", 2),
+            ("budget_percent", 20),
+            ("edition", 2),
+        ],
         seed: 35,
         script: "1s loss all 30%\n6s end",
         digest: "e048754f89a45bfa",
@@ -482,5 +489,14 @@ pub const SUITE: &[Case] = &[
         seed: 38,
         script: "2s loss all 10%\n4s end",
         digest: "3faefe5b773b6f1b",
+    },
+    Case {
+        name: "a write is repeated, and a disk is replaced",
+        lesson: "consistent-hashing",
+        params: &[("clients", 2)],
+        seed: 9,
+        script: "100ms pause R2\n100ms request C1 put k1 1\n1500ms request C2 put k1 2\n2s resume R2\n3s crash S4\n\
+                 3100ms wipe S4\n6s end",
+        digest: "a02e0b343f4e3c53",
     },
 ];

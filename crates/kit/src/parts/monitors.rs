@@ -76,6 +76,25 @@ pub fn stateful_note_monitor<P: Protocol, M: Default + Clone + Hash + 'static>(
     NotesOnly(stateful_monitor(observe))
 }
 
+/// Runs `monitor` until `breach` hits. The harm of a broken assumption can show much later, so it then stays quiet for good.
+pub fn quiet_after<P: Protocol>(breach: impl Monitor<P>, monitor: impl Monitor<P>) -> impl Monitor<P> {
+    QuietAfter { breach, monitor, is_quiet: false }
+}
+
+#[derive(Clone, Hash)]
+struct QuietAfter<B, M> {
+    breach: B,
+    monitor: M,
+    is_quiet: bool,
+}
+
+impl<P: Protocol, B: Monitor<P>, M: Monitor<P>> Monitor<P> for QuietAfter<B, M> {
+    fn observe(&mut self, world: &World<P>, records: &[Record<P>]) -> Signal {
+        self.is_quiet = self.is_quiet || matches!(self.breach.observe(world, records), Signal::Hit(_));
+        if self.is_quiet { Signal::Quiet } else { self.monitor.observe(world, records) }
+    }
+}
+
 #[derive(Clone, Hash)]
 struct NotesOnly<M>(M);
 

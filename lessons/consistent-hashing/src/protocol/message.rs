@@ -1,6 +1,6 @@
 //! Messages, timers, requests and notes.
 
-use super::{Item, Key, Members, Value, Version};
+use super::{Item, Key, Members, Receipt, Value, Version};
 use engine::sim::NodeId;
 use serde::{Deserialize, Serialize};
 
@@ -63,7 +63,7 @@ pub enum Message {
     Answer(u64, Reply),
     /// A router reads from a replica, by the ring of this epoch.
     Read {
-        /// The router's number.
+        /// The number of the call.
         call: u64,
         /// The router's ring.
         epoch: u64,
@@ -71,7 +71,7 @@ pub enum Message {
     },
     /// A router has a replica write, by the ring of this epoch.
     Write {
-        /// The router's number.
+        /// The number of the call.
         call: u64,
         /// The router's ring.
         epoch: u64,
@@ -84,7 +84,7 @@ pub enum Message {
     Done(u64, Reply),
     /// A replica refuses a router's request.
     Refused(u64, Refusal),
-    /// The replica that numbered a write passes it on to another.
+    /// Before edition 3: the replica that numbered a write passes it on to another.
     Store {
         /// The number of the write at its sender.
         write: u64,
@@ -94,7 +94,7 @@ pub enum Message {
         /// The item to store.
         item: Item,
     },
-    /// Acknowledges the `Store` with this number.
+    /// Before edition 3: acknowledges the `Store` with this number.
     Stored(u64),
     /// The keeper checks whether a node is alive.
     Ping,
@@ -119,8 +119,18 @@ pub enum Message {
         new: Members,
         keys: Vec<Key>,
     },
-    /// An old replica hands keys over, for the ring of this epoch.
+    /// Before edition 3: an old replica hands keys over, for the ring of this epoch.
     Transfer(u64, Vec<(Key, Option<Item>)>),
+    /// An old replica hands keys over with their receipts, for the ring of this epoch.
+    Handover(u64, Vec<(Key, Option<Item>)>, Vec<Receipt>),
+    /// A replica passes a key's item and receipts on to another, for a router's call.
+    Replicate { call: u64, epoch: u64, key: Key, item: Item, receipts: Vec<Receipt> },
+    /// Acknowledges a `Replicate`: the sender holds exactly this version.
+    Holds { call: u64, epoch: u64, version: Version },
+    /// A node with a new disk asks the keeper for the ring, under a number that it has never used.
+    Hello(u64),
+    /// Answers the `Hello` with this number.
+    Welcome(u64, Members),
 }
 
 /// The names of timers.

@@ -12,18 +12,20 @@
 //! Messages may be lost, delayed, duplicated and reordered, but not forged. Nodes may stop and start
 //! again with their disks; a storage node may even lose its disk, which counts as failed until it has
 //! been brought up to date. The first router keeps the list of members (the *keeper*), and must not
-//! lose its disk. Safety needs no clock.
+//! lose its disk. Nor must a client, which numbers its requests there. Safety needs no clock, except that a node can
+//! tell a later start from the first start of the whole system.
 //!
 //! # How it works
 //! A client asks a router. The router sends the request to the key's owner, and on to the next
 //! replica when no answer comes (`router`). A read is answered by the replica it reaches; a write is
-//! numbered by it, stored by *every* replica, and acknowledged only then (`storage`).
+//! numbered by it, stored by *every* replica, and acknowledged only then (`storage`). Each replica keeps a *receipt*
+//! for the write, so that it does not number a repeat again (`receipts`).
 //!
 //! The members have an *epoch*. Every request carries the router's epoch, and a node of another epoch
 //! refuses it and tells which ring it knows. A change of members goes in two steps (`keeper`):
 //! 1. *Prepare*: the keeper names the next ring. A new replica of a key fetches it from an old
 //!    one. A node that has heard of the next ring takes no more writes, in the old epoch, to keys whose
-//!    replicas change: these are *fenced*.
+//!    replicas change or that it has handed over: these are *fenced*.
 //! 2. *Commit*: when every member of the next ring has what it needs, the keeper makes it the ring.
 //!    Until then the old ring answers. Another change may replace one that is stuck.
 //!
@@ -36,6 +38,21 @@
 //! from an old one that had been fenced first. Writes that the old one stored before are in what it
 //! gave; a later write of the old epoch lacks its consent, so it is never acknowledged. Therefore every
 //! replica of the next ring has every acknowledged write, and so on by induction.
+//!
+//! *No repeat of an acknowledged write undoes a later one.* Two replicas may number copies of one write before either
+//! hears of the other's. But a replica consents only to the very version that it holds. So when the write is
+//! acknowledged, every replica has its receipt, and a version at least as high as any of its copies. A later write gets a
+//! higher one. Until then, a write that has reached only some replicas can be numbered again by another.
+//!
+//! # What ties a reply to its request
+//! `Answer` names the client's number. `Done` and `Refused` name the *call*, which is made of the client and that
+//! number, so a router that loses its disk cannot mistake them. `Holds` names the call, the epoch and the version.
+//!
+//! `Prepared` and `Handover` name the epoch of the next ring, which the keeper never uses twice. A node with a new disk
+//! could still take old messages about a ring for news. So it first asks the keeper for the present ring, with a number
+//! that `Welcome` repeats, and ignores all else until then. `Prepared` does not name its disk, so a new replica counts as
+//! failed if it loses that disk just before the commit. `Pong` answers no particular ping. A late one can delay a
+//! suspicion, or make the keeper refill a node needlessly.
 //!
 //! # What is decided here
 //! - Durability before availability: a write waits while a replica is down, until the keeper has
@@ -54,6 +71,7 @@ mod client;
 mod keeper;
 mod message;
 pub mod placement;
+mod receipts;
 mod router;
 mod state;
 mod storage;
@@ -62,6 +80,7 @@ mod tests;
 mod view;
 
 pub use message::{Message, Note, Op, Refusal, Reply, Request, Timer};
+pub use receipts::Receipt;
 pub use state::{Call, Client, Disk, Fetch, Item, Key, Node, Router, Storage, Value, Version, Waiting, Write};
 pub use view::{Members, Pending, View, node_label};
 
@@ -95,6 +114,10 @@ pub enum Variant {
 
 together!(Variant);
 
+/// Editions 1 and 2 number every copy of a write, trust a new disk's first news, and fence only keys that move. This is a
+/// spare bit and not a [`Variant`], because that enum is released.
+pub(crate) const BEFORE_THIRD_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
+
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
     pub const ALL: [Self; 6] =
@@ -114,7 +137,7 @@ pub struct ConsistentHashing {
     pub clients: u16,
     /// How many nodes store each key (R); fewer when there are fewer members.
     pub replicas: u16,
-    /// How many keys the catalogue has.
+    /// How many keys the catalogue has. Multiplied by one more than the number of clients, it must fit a [`Key`].
     pub keys: u16,
     /// How keys are placed.
     pub scheme: Scheme,
@@ -232,6 +255,10 @@ impl ConsistentHashing {
         !self.is_storage(id) && id.0 < self.members + self.spares + self.routers
     }
 
+    pub(crate) fn is_before_third_edition(&self) -> bool {
+        self.variants.contains(BEFORE_THIRD_EDITION)
+    }
+
     /// True for a router that never learns of a new ring.
     pub(crate) fn is_stale(&self, id: NodeId) -> bool {
         self.variants.has(Variant::StaleRouter) && self.is_router(id) && id != self.keeper()
@@ -302,5 +329,9 @@ impl Protocol for ConsistentHashing {
         let keeper = self.keeper();
         let up = nodes.get(keeper.index()).is_some_and(Option::is_some);
         (role == 0 && up).then_some(keeper)
+    }
+
+    fn separates_slowness_from_drift(&self) -> bool {
+        !self.is_before_third_edition()
     }
 }

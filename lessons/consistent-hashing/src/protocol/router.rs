@@ -40,6 +40,11 @@ impl ConsistentHashing {
             Message::Prepared(epoch) if cx.me() == self.keeper() => {
                 self.on_prepared(router, disk, from, *epoch, cx);
             }
+            Message::Hello(number) if cx.me() == self.keeper() => {
+                // What the node had fetched is gone.
+                router.prepared.retain(|id| *id != from);
+                cx.send(from, Message::Welcome(*number, disk.view.members.clone()));
+            }
             // A replica that is not ready is asked again when the attempt runs out.
             _ => {}
         }
@@ -65,8 +70,8 @@ impl ConsistentHashing {
             cx.note(Note::QueueFull);
             return;
         }
-        // Numbered on disk: an answer to a call from before a crash must not pass for another's.
-        let number = disk.number();
+        // An answer to a call from before a crash must not pass for another's.
+        let number = if self.is_before_third_edition() { disk.number() } else { self.call_for(client) };
         router.calls.push(Call { number, client, op, attempts: 0 });
         self.try_next(router, disk, number, cx);
     }

@@ -45,11 +45,12 @@ pub struct Disk {
     pub pending: Option<Pending>,
     /// Storage: the epoch in which this node last had every acknowledged write to its keys.
     pub synced_epoch: u64,
-    /// Storage: the item under each key.
+    /// Storage: the item under each key of the catalogue, and after those the [receipts](super::Receipt).
     pub items: Vec<Option<Item>>,
     /// The keeper: the nodes that should be members as long as they respond.
     pub wanted: Vec<NodeId>,
-    /// How many numbers were given to requests and writes, so that none is used again.
+    /// A client: how many requests it has numbered. Storage: the number of its unanswered `Hello`, or zero. Before
+    /// edition 3, routers and storage nodes count their calls and writes here.
     pub sequence: u64,
 }
 
@@ -69,6 +70,11 @@ impl Disk {
         if known.is_none_or(|known| known.version < item.version) {
             self.items[place] = Some(item);
         }
+    }
+
+    /// Removes the item under a key. False if there was none.
+    pub(super) fn remove(&mut self, key: Key) -> bool {
+        self.items.get_mut(usize::from(key.0)).and_then(Option::take).is_some()
     }
 
     /// A number that was never given before.
@@ -133,7 +139,7 @@ pub struct Storage {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[allow(missing_docs)]
 pub struct Write {
-    /// This node's number for it.
+    /// The number by which the other replicas answer.
     pub number: u64,
     /// The router, and its number.
     pub call: (NodeId, u64),

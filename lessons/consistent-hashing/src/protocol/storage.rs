@@ -3,15 +3,16 @@
 //!
 //! A ring assigns keys to replicas, and its *epoch* is its version. `disk.view` is the committed ring. The keeper, the
 //! router that decides the membership, announces the next one, which becomes `disk.pending`. From then on, keys whose
-//! replicas change are *fenced*: writes to them are refused. The node fetches the keys that it gains, and tells the
-//! keeper that it is `prepared`. After the commit, it drops the keys that it has lost.
+//! replicas change are *fenced*: writes to them are refused. So are keys that the node has handed over, which matters
+//! when a replica refills a lost disk. The node fetches the keys that it gains, and tells the keeper that it is
+//! `prepared`. After the commit, it drops the keys that it has lost.
 //!
 //! A node is *in service* if it is a member of the committed ring, and has all its keys. A `call` is a router's
 //! request.
 
 use super::{
-    ConsistentHashing, Disk, Fetch, Item, Key, Members, Message, Note, Pending, Refusal, Reply, Storage, Timer, Value,
-    Variant, Version, View, Write,
+    ConsistentHashing, Disk, Fetch, Item, Key, Members, Message, Note, Pending, Receipt, Refusal, Reply, Storage,
+    Timer, Value, Variant, Version, View, Write,
 };
 use engine::sim::{Cx, NodeId, sort_few};
 
@@ -19,13 +20,35 @@ use engine::sim::{Cx, NodeId, sort_few};
 const WRITES_MAX: usize = 64;
 
 impl ConsistentHashing {
-    /// An interrupted fetch starts again.
+    /// An interrupted fetch starts again. A disk that is empty after the system's first start may replace a lost one.
     pub(super) fn boot_storage(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Storage {
         let mut storage = Storage::default();
+        if *disk == Disk::default() && !self.is_before_third_edition() {
+            disk.sequence = cx.monotonic_us();
+        }
+        if self.awaits_welcome(disk) {
+            cx.send(self.keeper(), Message::Hello(disk.sequence));
+        }
         if disk.pending.as_ref().is_some_and(|pending| !pending.prepared) {
             self.fetch_missing(&mut storage, disk, cx);
         }
         storage
+    }
+
+    fn awaits_welcome(&self, disk: &Disk) -> bool {
+        disk.sequence > 0 && !self.is_before_third_edition()
+    }
+
+    /// A node with a new disk cannot tell old messages from news, until the keeper has told it the present ring.
+    fn on_message_at_new_disk(&self, storage: &mut Storage, disk: &mut Disk, message: &Message, cx: &mut Cx<Self>) {
+        match message {
+            Message::Welcome(number, members) if *number == disk.sequence => {
+                disk.sequence = 0;
+                self.on_ring(storage, disk, members, cx);
+            }
+            Message::Ping | Message::Prepare { .. } => cx.send(self.keeper(), Message::Hello(disk.sequence)),
+            _ => {}
+        }
     }
 
     pub(super) fn on_storage_message(
@@ -36,6 +59,9 @@ impl ConsistentHashing {
         message: &Message,
         cx: &mut Cx<Self>,
     ) {
+        if self.awaits_welcome(disk) {
+            return self.on_message_at_new_disk(storage, disk, message, cx);
+        }
         match message {
             Message::Read { call, epoch, key } => self.on_read(disk, (from, *call), *epoch, *key, cx),
             Message::Write { call, epoch, key, value, replicas } => {
@@ -45,7 +71,16 @@ impl ConsistentHashing {
             Message::Store { write, epoch, key, item } => {
                 self.on_store(disk, (from, *write, *epoch), (*key, *item), cx)
             }
+            Message::Replicate { call, epoch, key, item, receipts } => {
+                self.on_replicate(disk, (from, *call, *epoch), (*key, *item), receipts, cx);
+            }
             Message::Stored(write) => on_stored(storage, from, *write, cx),
+            Message::Holds { call, epoch, version } => {
+                let is_current = *epoch == disk.view.epoch() || self.variants.has(Variant::StaleRouter);
+                if is_current && storage.writes.iter().any(|it| (it.number, it.version) == (*call, *version)) {
+                    on_stored(storage, from, *call, cx);
+                }
+            }
             Message::Ping => {
                 let pong = Message::Pong(disk.view.epoch(), disk.in_service(cx.me()));
                 cx.send(from, pong);
@@ -56,14 +91,17 @@ impl ConsistentHashing {
                 self.on_fetch(storage, disk, from, (old, new), keys, cx);
             }
             Message::Transfer(epoch, items) => {
-                self.on_transfer(storage, disk, from, *epoch, items, cx);
+                self.on_transfer(storage, disk, from, *epoch, (items, &[]), cx);
+            }
+            Message::Handover(epoch, items, receipts) => {
+                self.on_transfer(storage, disk, from, *epoch, (items, receipts), cx);
             }
             _ => {}
         }
     }
 
     /// Checks whether a request that was routed by the ring of `epoch` may be carried out here. `write` is the key of a
-    /// write. Such a write is refused (fenced) while the key's replicas are changing.
+    /// write. Such a write is refused while the key is fenced.
     fn admit(&self, disk: &mut Disk, epoch: u64, write: Option<Key>, cx: &mut Cx<Self>) -> Result<(), Refusal> {
         if self.variants.has(Variant::StaleRouter) {
             return Ok(());
@@ -77,11 +115,11 @@ impl ConsistentHashing {
         if epoch > disk.view.epoch() || !disk.in_service(cx.me()) {
             return Err(Refusal::NotReady);
         }
-        let moves = |key| {
-            let next = disk.pending.as_ref().map(|pending| pending.view.replicas(key));
-            next.is_some_and(|next| next != disk.view.replicas(key))
+        let is_fenced = |key| {
+            let next = disk.pending.as_ref().map(|pending| &pending.view);
+            next.is_some_and(|next| next.replicas(key) != disk.view.replicas(key) || next.handed_over.contains(&key))
         };
-        if write.is_some_and(moves) {
+        if write.is_some_and(is_fenced) {
             return Err(Refusal::NotReady);
         }
         Ok(())
@@ -98,8 +136,29 @@ impl ConsistentHashing {
         }
     }
 
-    /// Stores a write forwarded by the replica that numbered it. A node that is not allowed to
-    /// store it stays silent: without its consent the write is not acknowledged.
+    /// Stores what another replica has passed on. A node that may not store it, or has a later version, stays silent:
+    /// without its consent the write is not acknowledged.
+    fn on_replicate(
+        &self,
+        disk: &mut Disk,
+        (from, call, epoch): (NodeId, u64, u64),
+        (key, item): (Key, Item),
+        receipts: &[Receipt],
+        cx: &mut Cx<Self>,
+    ) {
+        if self.admit(disk, epoch, Some(key), cx).is_err() {
+            return;
+        }
+        disk.store(key, item);
+        if disk.item(key) == Some(item) {
+            for receipt in receipts {
+                self.keep_receipt(disk, *receipt);
+            }
+            cx.send(from, Message::Holds { call, epoch, version: item.version });
+        }
+    }
+
+    /// Before edition 3, a node consents even if it has a later version.
     fn on_store(
         &self,
         disk: &mut Disk,
@@ -113,6 +172,7 @@ impl ConsistentHashing {
         }
     }
 
+    /// Numbers a write, and passes it on to the other replicas. For a repeat, it passes on what it has.
     fn on_write(
         &self,
         storage: &mut Storage,
@@ -126,9 +186,17 @@ impl ConsistentHashing {
             cx.send(router, Message::Refused(call, refusal));
             return;
         }
-        let version = Version { counter: disk.item(key).map_or(0, |item| item.version.counter) + 1, node: cx.me() };
-        let item = Item { version, value };
+        let receipt = self.receipt_for(key, call);
+        let item = match disk.item(key) {
+            Some(known) if self.has_receipt(disk, receipt) => known,
+            known => {
+                let counter = known.map_or(0, |item| item.version.counter) + 1;
+                Item { version: Version { counter, node: cx.me() }, value }
+            }
+        };
+        let version = item.version;
         disk.store(key, item);
+        self.keep_receipt(disk, receipt);
         let mut waiting: Vec<NodeId> = replicas.to_vec();
         sort_few(&mut waiting);
         waiting.dedup();
@@ -137,10 +205,16 @@ impl ConsistentHashing {
             cx.send(router, Message::Done(call, Reply::Written(key, version)));
             return;
         }
-        let number = disk.number();
+        let (number, copy) = if self.is_before_third_edition() {
+            let write = disk.number();
+            (write, Message::Store { write, epoch, key, item })
+        } else {
+            (call, Message::Replicate { call, epoch, key, item, receipts: self.receipts(disk, key).collect() })
+        };
         for id in &waiting {
-            cx.send(*id, Message::Store { write: number, epoch, key, item });
+            cx.send(*id, copy.clone());
         }
+        storage.writes.retain(|write| write.number != number);
         if storage.writes.len() >= WRITES_MAX {
             storage.writes.remove(0);
         }
@@ -153,7 +227,7 @@ impl ConsistentHashing {
         if let Some(pending) = disk.pending.take_if(ready) {
             disk.view = pending.view;
             disk.synced_epoch = epoch;
-            drop_strangers(disk, cx);
+            self.drop_strangers(disk, cx);
         }
     }
 
@@ -162,7 +236,7 @@ impl ConsistentHashing {
         self.commit_prepared(disk, members.epoch, cx);
         if members.epoch > disk.view.epoch() {
             disk.view = View::new(self, members.clone());
-            drop_strangers(disk, cx);
+            self.drop_strangers(disk, cx);
         }
         let known = disk.view.epoch();
         if disk.pending.take_if(|pending| pending.view.epoch() <= known).is_some() {
@@ -282,10 +356,19 @@ impl ConsistentHashing {
         keys: &[Key],
         cx: &mut Cx<Self>,
     ) {
-        if self.take_note(storage, disk, old, new, cx) && disk.in_service(cx.me()) {
-            let items = keys.iter().map(|key| (*key, disk.item(*key))).collect();
-            cx.send(from, Message::Transfer(new.epoch, items));
+        if !self.take_note(storage, disk, old, new, cx) || !disk.in_service(cx.me()) {
+            return;
         }
+        let items = keys.iter().map(|key| (*key, disk.item(*key))).collect();
+        if self.is_before_third_edition() {
+            return cx.send(from, Message::Transfer(new.epoch, items));
+        }
+        if let Some(pending) = &mut disk.pending {
+            pending.view.handed_over.retain(|key| !keys.contains(key));
+            pending.view.handed_over.extend(keys);
+        }
+        let receipts = keys.iter().flat_map(|key| self.receipts(disk, *key)).collect();
+        cx.send(from, Message::Handover(new.epoch, items, receipts));
     }
 
     fn on_transfer(
@@ -294,7 +377,7 @@ impl ConsistentHashing {
         disk: &mut Disk,
         from: NodeId,
         epoch: u64,
-        items: &[(Key, Option<Item>)],
+        (items, receipts): (&[(Key, Option<Item>)], &[Receipt]),
         cx: &mut Cx<Self>,
     ) {
         let wanted = disk.pending.as_ref().is_some_and(|pending| pending.view.epoch() == epoch);
@@ -311,11 +394,29 @@ impl ConsistentHashing {
                 }
             }
         }
+        for receipt in receipts.iter().filter(|receipt| taken.contains(&receipt.key)) {
+            self.keep_receipt(disk, *receipt);
+        }
         if !taken.is_empty() {
             cx.note(Note::TookOver(from, taken));
         }
         if fetch.missing.is_empty() {
             self.fetch_or_finish(storage, disk, cx);
+        }
+    }
+
+    /// Drops the keys for which this node is not a replica in the committed ring: the replicas have
+    /// them.
+    fn drop_strangers(&self, disk: &mut Disk, cx: &mut Cx<Self>) {
+        let mut dropped = Vec::new();
+        for key in self.key_ids() {
+            if !disk.view.replicas(key).contains(&cx.me()) && disk.remove(key) {
+                self.drop_receipts(disk, key);
+                dropped.push(key);
+            }
+        }
+        if !dropped.is_empty() {
+            cx.note(Note::Dropped(dropped));
         }
     }
 }
@@ -331,20 +432,5 @@ fn on_stored(storage: &mut Storage, from: NodeId, number: u64, cx: &mut Cx<Consi
         let (router, call) = write.call;
         let reply = Reply::Written(write.key, write.version);
         cx.send(router, Message::Done(call, reply));
-    }
-}
-
-/// Drops the keys for which this node is not a replica in the committed ring: the replicas have
-/// them.
-fn drop_strangers(disk: &mut Disk, cx: &mut Cx<ConsistentHashing>) {
-    let mut dropped = Vec::new();
-    for (key, item) in (0..).map(Key).zip(&mut disk.items) {
-        if item.is_some() && !disk.view.replicas(key).contains(&cx.me()) {
-            *item = None;
-            dropped.push(key);
-        }
-    }
-    if !dropped.is_empty() {
-        cx.note(Note::Dropped(dropped));
     }
 }

@@ -30,6 +30,8 @@ pub struct View {
     stored_by: Vec<NodeId>,
     /// How many each key has.
     each: u16,
+    /// While the ring is pending: the keys that this node has handed over for it.
+    pub(super) handed_over: Vec<Key>,
 }
 
 /// A ring that is being prepared.
@@ -60,7 +62,7 @@ impl View {
                 stored_by.extend(replicas.iter().map(|node| members.nodes[*node as usize]));
             }
         }
-        Self { members, stored_by, each: u16::try_from(count).unwrap_or(u16::MAX) }
+        Self { members, stored_by, each: u16::try_from(count).unwrap_or(u16::MAX), handed_over: Vec::new() }
     }
 
     /// Its number.

@@ -97,12 +97,14 @@ fn holders(seen: &Seen<'_, Ch>) -> Vec<NodeId> {
 fn outer_transfers(seen: &Seen<'_, Ch>) -> Option<Subject> {
     const UPPER_LEFT: NodeId = NodeId(0);
     const UPPER_RIGHT: NodeId = NodeId(3);
-    let outer = seen.messages(|it| matches!((it.from, it.payload), (UPPER_LEFT | UPPER_RIGHT, Message::Transfer(..))));
+    let outer = seen.messages(|it| {
+        matches!((it.from, it.payload), (UPPER_LEFT | UPPER_RIGHT, Message::Transfer(..) | Message::Handover(..)))
+    });
     outer.or_else(|| transfers(seen))
 }
 
 fn stores(seen: &Seen<'_, Ch>) -> Option<Subject> {
-    seen.all_carrying(|it| matches!(it, Message::Store { .. }))
+    seen.all_carrying(|it| matches!(it, Message::Store { .. } | Message::Replicate { .. }))
 }
 
 fn lost_read(seen: &Seen<'_, Ch>) -> Option<Subject> {
@@ -111,7 +113,7 @@ fn lost_read(seen: &Seen<'_, Ch>) -> Option<Subject> {
 
 /// A write is passed on to another replica.
 fn is_passed_on(_: &World<Ch>, records: &[Record<Ch>]) -> bool {
-    sent(records).any(|(_, message)| matches!(message, Message::Store { .. }))
+    sent(records).any(|(_, message)| matches!(message, Message::Store { .. } | Message::Replicate { .. }))
 }
 
 fn member_crashed(world: &World<Ch>, records: &[Record<Ch>]) -> bool {

@@ -3,6 +3,7 @@
 
 mod experiments;
 mod fuzz;
+mod late;
 mod placement;
 mod practice;
 mod stories;

@@ -25,7 +25,7 @@ fn readability_is_not_claimed_after_the_keeper_loses_its_disk() {
 
 #[test]
 fn a_ring_that_can_spare_no_member_refills_a_wiped_one() {
-    for (edition, is_refilled) in [(1, false), (2, true)] {
+    for (edition, is_refilled) in [(1, false), (2, true), (3, true)] {
         let settings = [("nodes", 3), ("ask_every_ms", 200), ("edition", edition)];
         let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, &settings);
         let params = params.unwrap();

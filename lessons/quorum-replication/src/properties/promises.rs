@@ -12,9 +12,10 @@
 //! answered. With `sloppy` quorums, a spare server may *stand in* for a home that does not answer.
 //!
 //! No write survives the loss of all disks that have it. Once that may have happened ([`Losses`]), the monitors forget
-//! the earlier writes instead of reporting them. The `_regardless` monitors make no such exception.
+//! the earlier writes instead of reporting them. The `_regardless` monitors make no such exception. The module
+//! `limits` has the cases in which fewer lost disks break a guarantee.
 
-use crate::protocol::{Command, Disk, Dot, KEYS_MAX, Note, Quorums, Register, Reply, Sibling, VersionVector};
+use crate::protocol::{Command, Disk, Dot, KEYS_MAX, Note, Op, Quorums, Register, Reply, Sibling, VersionVector};
 use crate::words::{dot, value};
 use engine::i18n::{Text, say, text};
 use engine::sim::{NodeId, Record, What, World};
@@ -33,6 +34,8 @@ pub fn parts(world: &World<Quorums>) -> impl Iterator<Item = &Disk> {
 /// A write that a coordinator accepted. Writes to different keys never share a dot.
 #[derive(Clone, Hash, Debug)]
 struct Write {
+    /// The client's request.
+    op: Option<Op>,
     key: u8,
     dot: Dot,
     is_deletion: bool,
@@ -40,6 +43,14 @@ struct Write {
     context: VersionVector,
     /// Whether it was acknowledged to its client.
     is_answered: bool,
+}
+
+impl Write {
+    /// Whether one server took both writes for the same request.
+    fn is_twin_of(&self, other: &Self) -> bool {
+        let is_same_request = self.op.is_some() && self.op == other.op && self.key == other.key;
+        is_same_request && self.dot.actor.server == other.dot.actor.server
+    }
 }
 
 /// The servers that have lost their disks since the last time that no home was waiting to be refilled.
@@ -99,6 +110,8 @@ fn is_on_some_disk(world: &World<Quorums>, write: &Write) -> bool {
 #[derive(Clone, Hash, Debug, Default)]
 pub struct Writes {
     all: Vec<Write>,
+    /// The pairs of dots that one request got, because it was carried out twice.
+    twins: Vec<(Dot, Dot)>,
     losses: Losses,
     /// Whether acknowledged writes must survive however many disks are lost.
     excuses_nothing: bool,
@@ -136,13 +149,17 @@ impl Writes {
                 self.prune(world);
                 // The note lacks the key. The write is the newest of the requests that this server coordinates.
                 let request = world.node(id).and_then(|node| node.running().last());
-                self.all.push(Write {
+                let write = Write {
+                    op: request.map(|request| request.op),
                     key: request.map_or(0, |request| request.key),
                     dot: *dot,
                     is_deletion: value.is_none(),
                     context: context.clone(),
                     is_answered: false,
-                });
+                };
+                let twins = self.all.iter().filter(|earlier| earlier.is_twin_of(&write));
+                self.twins.extend(twins.map(|earlier| (earlier.dot, write.dot)));
+                self.all.push(write);
             }
         }
         for (_, _, reply) in answers(records) {
@@ -172,6 +189,13 @@ impl Writes {
     /// The writes with this dot, newest first. A server that forgets its counter may use a dot twice.
     fn with_dot(&self, dot: Dot) -> impl Iterator<Item = &Write> {
         self.all.iter().rev().filter(move |write| write.dot == dot)
+    }
+
+    /// Whether the client of `write` had seen the request that got this dot, perhaps under another dot.
+    fn had_seen(&self, write: &Write, dot: Dot) -> bool {
+        let covers = |it: Dot| write.context.covers(it);
+        let mut twins = self.twins.iter();
+        covers(dot) || twins.any(|&(one, other)| (one == dot && covers(other)) || (other == dot && covers(one)))
     }
 
     /// The acknowledged writes that no later write has replaced. Only later writes that pass `can_replace` count.
@@ -277,6 +301,16 @@ pub fn stale_regardless(reads: &mut Reads, world: &World<Quorums>, records: &[Re
     stale_read(reads, world, records)
 }
 
+/// Runs [`reversal`] without the exception for lost disks.
+pub fn reversal_regardless(
+    memory: &mut Reversals,
+    world: &World<Quorums>,
+    records: &[Record<Quorums>],
+) -> Option<Text> {
+    memory.excuses_nothing = true;
+    reversal(memory, world, records)
+}
+
 /// Runs [`no_lost_write`] without the exception for lost disks.
 pub fn lost_regardless(writes: &mut Writes, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
     writes.excuses_nothing = true;
@@ -308,10 +342,10 @@ pub fn true_siblings(writes: &mut Writes, world: &World<Quorums>, records: &[Rec
             // A server that lost its data may have used `newer.dot` twice. It is then unknown which of those writes
             // this value is from, so all of them must have seen the older value.
             let is_in_every_context = |older: Dot| {
-                world.last_data_loss().is_none() || writes.with_dot(newer.dot).all(|it| it.context.covers(older))
+                world.last_data_loss().is_none() || writes.with_dot(newer.dot).all(|it| writes.had_seen(it, older))
             };
             let had_seen = |older: &&Sibling| {
-                older.dot != newer.dot && write.context.covers(older.dot) && is_in_every_context(older.dot)
+                older.dot != newer.dot && writes.had_seen(write, older.dot) && is_in_every_context(older.dot)
             };
             let older = siblings.iter().find(had_seen)?;
             let (newer, older) = (value(newer.value), value(older.value));
@@ -330,6 +364,8 @@ pub struct Reversals {
     /// For each key, the writes that completed reads have returned.
     known: [VersionVector; KEYS_MAX],
     reading: Vec<OpenRequest>,
+    /// Whether the results of reads must stay however many disks are lost.
+    excuses_nothing: bool,
 }
 
 /// A request in progress. Writes are tracked too, but only the replies to reads are checked.
@@ -344,7 +380,7 @@ struct OpenRequest {
 
 /// Hits when a read lacks a write that another read had returned before it began. The lamp uses [`reversal`].
 pub fn new_then_old(memory: &mut Reversals, world: &World<Quorums>, records: &[Record<Quorums>]) -> Option<Text> {
-    if memory.losses.record_and_check(world, records) {
+    if !memory.excuses_nothing && memory.losses.record_and_check(world, records) {
         memory.known = Default::default();
         memory.reading.clear();
     }

@@ -5,3 +5,7 @@ use super::*;
 pub(super) fn fresh_reads() -> impl engine::checks::Monitor<Quorums> {
     stateful_monitor(fresh_read)
 }
+
+pub(super) fn no_lost_writes() -> impl engine::checks::Monitor<Quorums> {
+    stateful_monitor(promises::no_lost_write)
+}

@@ -96,7 +96,7 @@ impl Quorums {
         cx.arm(Timer::Client, self.deadline + self.deadline);
     }
 
-    /// A coordinator replies. From now on, the client has seen the writes in the reply.
+    /// A coordinator replies. Its writes are what the client has seen of this key, until the next reply.
     pub(super) fn on_answer(&self, client: &mut Client, disk: &mut Disk, message: &Message, cx: &mut Cx<Self>) {
         let waits_for = client.waiting.map(|waiting| waiting.number);
         match message {

@@ -69,7 +69,7 @@ impl Quorums {
         match message {
             Message::Ask { number, command, context } => {
                 let op = Op { client: from, number: *number };
-                // Ignore a duplicated or outdated request.
+                // Ignore a duplicated or outdated request. A new disk has no such record, and carries it out again.
                 if disk.asked.get(&from).is_some_and(|last| last >= number) {
                     return;
                 }
@@ -237,6 +237,7 @@ impl Quorums {
         let me = cx.me();
         let vector = request.register.vector.clone();
         // The read becomes a write. Servers whose copies already include the result count as having confirmed it.
+        // That is wrong if one of them has lost its disk since, and only epochs guard against it.
         request.heard.retain(|(id, known)| *id != me && known.descends_from(&vector));
         if self.is_home(me) {
             request.heard.push((me, vector));

@@ -142,8 +142,8 @@ impl Quorums {
         }
     }
 
-    /// Merges a fetched copy. Once all other homes have sent theirs, this server has every acknowledged write. With
-    /// epochs, N − W + 1 complete copies are also enough.
+    /// Merges a fetched copy. Once all other homes have sent theirs, this server has every acknowledged write,
+    /// unless a second disk was lost meanwhile. With epochs, N − W + 1 complete copies are also enough.
     fn on_fetched(
         &self,
         disk: &mut Disk,

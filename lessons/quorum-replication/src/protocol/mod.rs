@@ -6,16 +6,20 @@
 //! have shown their copies. So both go on while some homes are down or slow.
 //!
 //! # What it assumes
-//! Servers stop and start again, and keep their disks. If disks are lost, then fewer than W before all copies are whole again.
-//! Messages may be lost, doubled, delayed and reordered. Clocks may show anything.
+//! Servers stop and start again, and keep their disks. Messages may be lost, doubled, delayed and reordered. Clocks may
+//! show anything. If disks are lost:
+//! - Fewer than W are lost before all copies are whole again. Without the option `epochs`, also at most one.
+//! - No old request to write reaches a new disk, and a client with a new disk uses no request number again.
+//! - Without `epochs`, none is lost during a read. Only the promise of read repair before the answer needs this.
 //!
 //! # How it works
 //! - A client asks any home, which becomes the *coordinator* of the request.
 //! - **Put**: the coordinator gives the write a name, its *dot*, takes it into its own copy, writes that to disk and sends it
 //!   to the other homes. They merge it into theirs. At W copies the client is answered.
 //! - **Get**: the coordinator collects R copies, its own among them, and answers with what they know together.
-//! - The answer has a *context*: which writes it knows of. The client sends it along with its next write, which replaces
-//!   these and no others. Two clients that had not seen each other's writes leave two values.
+//! - The answer has a *context*: which writes it knows of. The client keeps the last one in memory, and sends it along
+//!   with its next write, which replaces these and no others. Two clients that had not seen each other's writes leave
+//!   two values.
 //! - Copies that fell behind catch up by **read repair** (a coordinator sends them what they lacked) and by
 //!   **anti-entropy** (homes compare their copies from time to time).
 //! - **Sloppy** quorums: other servers, the *spares*, stand in for homes that do not answer. They keep what they get, and
@@ -29,7 +33,8 @@
 //! 2. *Reads are fresh if R + W > N*: a write that was answered is on W homes. Any R homes include one of them, and the
 //!    coordinator merges their copies. This holds for reads that begin after the answer.
 //! 3. *Empty disks*: an answered write is on W homes, so another one still has it when a home loses its disk. If the write is
-//!    still under way, its coordinator has it. So whoever asks all the others gets every answered write.
+//!    still under way, its coordinator has it, and keeps it as long as no second disk is lost. So whoever asks all the
+//!    others gets every answered write.
 //!
 //! # What it does not promise
 //! It is not linearizable. A read during a write may return the new value, and the next read the old one. Two values
@@ -37,12 +42,14 @@
 //!
 //! # What is decided here
 //! - The coordinator asks all homes and takes the first answers, as Dynamo does: a slow home then costs nothing.
-//! - A client never repeats a write: a second coordinator would take it for a second write.
+//! - A client never repeats a write: a second coordinator would take it for a second write. If a user writes the same
+//!   value again after a timeout, that is a second write, and both can take effect.
 //! - Deletions leave tombstones for good. Nobody can know that no old copy is still on its way.
 //! - Homes compare vectors. Riak and Cassandra have many keys, and compare hash trees.
 //! - A home with an empty disk waits for all others. N − W + 1 of them suffice only with the option `epochs`. Epochs cancel its
 //!   earlier confirmations of unfinished writes. With W = 2 the two numbers are equal.
 //! - Servers that start when the run starts have nothing to ask for. Each later start with an empty disk is that of a new disk.
+//!   So a disk that is lost at time zero is not refilled.
 //!
 //! Homes are the nodes from zero, then come the spares, then the clients.
 //!
