@@ -5,8 +5,11 @@
 //!
 //! The monitors compare the disks with a `Ledger` of the run: the disks must hold at least what was confirmed, and at
 //! most what was requested. A wiped disk can destroy the only copy of an update. `unless` then withdraws the guarantee,
-//! and `regardless` still reports whether the update is really gone.
+//! and `regardless` still reports whether the update is really gone. A wiped replica can also count a request again,
+//! which is treated in the same way.
 
+mod released;
+mod repeats;
 #[cfg(test)]
 mod tests;
 
@@ -25,6 +28,7 @@ use engine::sim::{Input, MessageId, Micros, NodeFault, NodeId, Random, What};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params};
 use kit::{Setting, flight_scan, given, inputs, noted, stateful_monitor, wiped};
+use repeats::{Repeats, counted_again};
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -43,46 +47,8 @@ impl Claims for This {
     ];
 
     fn properties(params: &Params) -> Vec<Watch<Counters>> {
-        let mut all = vec![
-            Watch::always(
-                "no-lost-add",
-                Text::new("No update is lost", "更新不会丢失"),
-                Text::new(
-                    "The merge of all disks includes every confirmed update, unless its only copy was wiped.",
-                    "合并所有磁盘的结果包含每一次已确认的更新，除非它仅有的一份已被清空。",
-                ),
-                stateful_monitor(no_lost_add),
-            )
-            .unless(stateful_monitor(only_copy_wiped))
-            .regardless(stateful_monitor(lost_for_good)),
-            Watch::always(
-                "never-over",
-                Text::new("Nothing counts twice", "不会重复计数"),
-                Text::new(
-                    "No replica has added or subtracted more than the clients requested.",
-                    "任何副本加上或减去的总量都不超过客户端请求的总量。",
-                ),
-                stateful_monitor(never_over),
-            ),
-            Watch::always(
-                "own-slot",
-                Text::new("The owner is never behind", "所有者不会落后"),
-                Text::new(
-                    "No replica holds more in a slot that is still in use than the slot's owner has on disk.",
-                    "在仍在使用的槽位中，任何副本的计数都不超过该槽位所有者磁盘上的计数。",
-                ),
-                sometimes(own_slot),
-            ),
-            Watch::always(
-                "grows",
-                Text::new("Counts only grow", "计数只增不减"),
-                Text::new(
-                    "A replica's sums of additions and of subtractions never fall while it keeps its disk.",
-                    "只要磁盘还在，副本的加法总量和减法总量都不会下降。",
-                ),
-                stateful_monitor(grows),
-            )
-            .unless(stateful_monitor(counts_wiped)),
+        let mut all = safety_properties();
+        all.extend([
             Watch::sometimes(
                 "apart",
                 Text::new("Replicas disagree", "副本出现分歧"),
@@ -109,8 +75,9 @@ impl Claims for This {
                     "最后一次故障和最后一次更新之后，所有副本都会得到仍保存在磁盘上的全部更新之和。",
                 ),
                 Converge::default(),
-            ),
-        ];
+            )
+            .unless(stateful_monitor(counted_again)),
+        ]);
         let counters = Self::protocol(params);
         all.retain(|watch| match watch.id {
             "own-slot" => counters.has_slots(),
@@ -157,6 +124,53 @@ impl Claims for This {
         };
         Some(judged(&Model::default(), &recorded(records, call, output), limit))
     }
+}
+
+fn safety_properties() -> Vec<Watch<Counters>> {
+    vec![
+        Watch::always(
+            "no-lost-add",
+            Text::new("No update is lost", "更新不会丢失"),
+            Text::new(
+                "The merge of all disks includes every confirmed update, unless its only copy was wiped.",
+                "合并所有磁盘的结果包含每一次已确认的更新，除非它仅有的一份已被清空。",
+            ),
+            stateful_monitor(no_lost_add),
+        )
+        .unless(stateful_monitor(only_copy_wiped))
+        .regardless(stateful_monitor(lost_for_good)),
+        Watch::always(
+            "never-over",
+            Text::new("Nothing counts twice", "不会重复计数"),
+            Text::new(
+                "No replica has added or subtracted more than the clients requested.",
+                "任何副本加上或减去的总量都不超过客户端请求的总量。",
+            ),
+            stateful_monitor(over_beyond_repeats),
+        )
+        .with_goal(released::nothing_twice())
+        .unless(stateful_monitor(counted_again))
+        .regardless(stateful_monitor(never_over)),
+        Watch::always(
+            "own-slot",
+            Text::new("The owner is never behind", "所有者不会落后"),
+            Text::new(
+                "No replica holds more in a slot that is still in use than the slot's owner has on disk.",
+                "在仍在使用的槽位中，任何副本的计数都不超过该槽位所有者磁盘上的计数。",
+            ),
+            sometimes(own_slot),
+        ),
+        Watch::always(
+            "grows",
+            Text::new("Counts only grow", "计数只增不减"),
+            Text::new(
+                "A replica's sums of additions and of subtractions never fall while it keeps its disk.",
+                "只要磁盘还在，副本的加法总量和减法总量都不会下降。",
+            ),
+            stateful_monitor(grows),
+        )
+        .unless(stateful_monitor(counts_wiped)),
+    ]
 }
 
 /// The sums of all updates in a run.
@@ -277,11 +291,22 @@ fn lost_for_good((ledger, awaited): &mut (Ledger, Vec<MessageId>), world: &World
 }
 
 fn never_over(ledger: &mut Ledger, world: &World, records: &[Record]) -> Option<Text> {
+    over(ledger, Count::default(), world, records)
+}
+
+/// A wipe excuses the requests that it made a replica count again, but nothing more.
+fn over_beyond_repeats((ledger, repeats): &mut (Ledger, Repeats), world: &World, records: &[Record]) -> Option<Text> {
+    repeats.observe(world, records);
+    over(ledger, repeats.sum, world, records)
+}
+
+/// Hits when a replica has counted more than what the clients requested and what is `excused` together.
+fn over(ledger: &mut Ledger, excused: Count, world: &World, records: &[Record]) -> Option<Text> {
     if only_moves_messages(records) {
         return None;
     }
     ledger.observe(world, records);
-    let id = world.protocol().replica_ids().find(|id| !ledger.begun.covers(total(world, *id)))?;
+    let id = world.protocol().replica_ids().find(|id| !ledger.begun.plus(excused).covers(total(world, *id)))?;
     Some(text!(
         "R{id} has counted {}, but the clients requested only {}.",
         "R{id} 计入了 {}，但客户端只请求了 {}。",

@@ -7,6 +7,7 @@
 
 mod claims;
 mod group;
+mod released;
 #[cfg(test)]
 mod tests;
 
@@ -17,8 +18,8 @@ use super::HeartbeatLesson;
 use super::setup::BROKEN;
 use crate::protocol::{Distribution, Heartbeat, Member, Node, Note, Status, Watched};
 use claims::{
-    DeadlineExtended, DeadlineMissed, JustifiedSuspicion, NoOrderInDoubt, PerMonitor, TimelyDetection, delay_range,
-    fault_effect_span, seconds, silence_max,
+    DeadlineExtended, DeadlineMissed, JustifiedSuspicion, NoOrderInDoubt, PerMonitor, TimelyDetection,
+    cut_noticed_within, delay_range, fault_effect_span, seconds, silence_max,
 };
 use core::cell::Cell;
 use engine::checks::{Watch, sometimes};
@@ -95,7 +96,8 @@ pub fn properties(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
     let learned_timeout_suffices = learned_timeout_suffices(&correct, spread);
     let swim = heartbeat.swim.as_ref();
     let mut all = swim.map_or_else(Vec::new, |_| group::properties());
-    all.extend(every_property(&correct, link));
+    all.extend(safety_properties(&correct, link));
+    all.extend(other_properties(&correct));
     all.retain(|watch| match watch.id {
         "calm" | "accurate" => swim.is_none() && timeout_suffices && learned_timeout_suffices,
         "in-time" => swim.is_none(),
@@ -153,19 +155,20 @@ fn timely_detection_text(heartbeat: &Heartbeat) -> Text {
     }
 }
 
-fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartbeat>> {
+fn safety_properties(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartbeat>> {
     let (fault_window, longest_silence) =
-        (rounded_up_seconds(fault_effect_span(heartbeat)), rounded_up_seconds(silence_max(heartbeat)));
+        (rounded_up_seconds(fault_effect_span(heartbeat)), rounded_up_seconds(cut_noticed_within(heartbeat)));
     vec![
         Watch::always(
             "calm",
             Text::new("No suspicion without a reason", "没有无缘无故的怀疑"),
             text!(
-                "A node is suspected only if something was wrong with it, the link or a message in the last {fault_window} seconds, or if the watcher itself was down, slow or had a clock at the wrong rate. That the watcher was paused, or its clock was set, is no reason.",
-                "一个节点被怀疑，必定是最近 {fault_window} 秒内它、链路或某条消息出过问题，或者观察者自己宕过机、变慢或时钟快慢不准。观察者自己停顿过，或时钟被拨动过，都不是理由。"
+                "A node is suspected only if something was wrong with it, the link or a message in the last {fault_window} seconds, or if the watcher itself was down, slow or had a clock at the wrong rate. That the watcher was paused, or its clock was set, is no reason. But after a pause, a fault counts until the watcher has replaced what it measured during that fault.",
+                "一个节点被怀疑，必定是最近 {fault_window} 秒内它、链路或某条消息出过问题，或者观察者自己宕过机、变慢或时钟快慢不准。观察者自己停顿过，或时钟被拨动过，都不是理由。但观察者停顿之后，只要故障期间测得的数据还没有被替换，那次故障就仍然算数。"
             ),
             PerMonitor::new(JustifiedSuspicion::new(link)),
-        ),
+        )
+        .with_goal(released::calm(link)),
         Watch::always(
             "in-time",
             Text::new("No trust in the dead", "不信任已宕机的节点"),
@@ -182,7 +185,14 @@ fn every_property(heartbeat: &Heartbeat, link: LinkSettings) -> Vec<Watch<Heartb
             ),
             PerMonitor::new(NoOrderInDoubt::default()),
         )
+        .with_goal(released::no_order_in_doubt())
         .unless(PerMonitor::new(NoOrderInDoubt::tolerated_orders())),
+    ]
+}
+
+/// The properties that come true sometimes, or eventually.
+fn other_properties(heartbeat: &Heartbeat) -> Vec<Watch<Heartbeat>> {
+    vec![
         Watch::sometimes(
             "suspected",
             Text::new("A crash is noticed", "崩溃被发现"),

@@ -104,7 +104,7 @@ impl Picture for HeartbeatLesson {
                 watched(world, message.to, message.from).is_some_and(is_known)
             }
             Message::Swim(packet) => group::is_routine(world, message, packet),
-            Message::Stop { .. } | Message::Stopped => false,
+            Message::Stop { .. } | Message::Stopped | Message::StoppedFor { .. } => false,
         }
     }
 }

@@ -76,6 +76,10 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             kind: Control, exchange: Answers, letters: "off", handler: "on_stopped",
             label: ("stopped", "已停止"),
         }
+        StoppedFor { .. } => {
+            kind: Control, exchange: Answers, letters: "off", handler: "on_stopped_for",
+            label: ("stopped", "已停止"),
+        }
         Swim(it) if it.kind == Kind::PingReq => {
             kind: Control, exchange: Asks, letters: "R", handler: "on_packet",
             label: {label(it)},

@@ -8,16 +8,16 @@ mod tests;
 
 use super::RetryLesson;
 use super::setup::BROKEN;
-use crate::protocol::policy::backoff::{Growth, Jitter};
+use crate::protocol::policy::backoff::{Backoff, Growth, Jitter};
 use crate::protocol::{BudgetRule, Note, Retry};
 use claims::{
-    Recovers, Settles, budget_refilled, charged_twice, client_impaired, lost_payment, missed_deadline, overloaded,
-    stampede,
+    Recovers, Settles, budget_disturbed, charged_twice, client_impaired, lost_payment, missed_deadline, overloaded,
+    stampede, stampede_despite_jitter, stampede_excused,
 };
 use engine::checks::{Watch, sometimes};
 use engine::explore::{Planned, random::Setting};
 use engine::i18n::Text;
-use engine::sim::{Random, Record, World};
+use engine::sim::{Micros, Random, Record, World};
 use kit::session::playground::Promise;
 use kit::session::{Breakage, Claims, Lesson, Params, Service};
 use kit::{noted, stateful_monitor};
@@ -47,10 +47,28 @@ impl Claims for RetryLesson {
 /// The property `spread` needs this many clients. With fewer, most of them may retry together by chance.
 pub const SPREAD_CLIENTS_MIN: u16 = 20;
 
+/// The property `spread` needs a first wait that is drawn from a range this wide. Twenty clients that fail together
+/// then stampede by chance about once in 200,000 times. With half the range, they do so once in 300 times.
+const SPREAD_RANGE_MIN: Micros = Micros::from_ms(100);
+
+/// The width of the range over which the first wait is spread evenly.
+fn first_wait_range(backoff: &Backoff) -> Micros {
+    let first = backoff.base.min(backoff.cap);
+    match backoff.jitter {
+        _ if backoff.growth == Growth::None => Micros::ZERO,
+        Jitter::None => Micros::ZERO,
+        Jitter::Equal => Micros(first.0 / 2),
+        Jitter::Full => first,
+        // All draws above the cap become the cap, so those clients return together.
+        Jitter::Decorrelated if backoff.cap.0 < backoff.base.0.saturating_mul(3) => Micros::ZERO,
+        Jitter::Decorrelated => first + first,
+    }
+}
+
 /// Every property that the configuration guarantees, in its initial state. Switching a mechanism off drops its
 /// guarantee; omitting it in a variant does not.
 pub fn properties(retry: &Retry) -> Vec<Watch<Retry>> {
-    let is_spread = retry.backoff.jitter != Jitter::None && retry.backoff.growth != Growth::None;
+    let is_spread = first_wait_range(&retry.backoff) >= SPREAD_RANGE_MIN;
     let mut all = every_property();
     all.retain(|watch| match watch.id {
         "load-bounded" => retry.budget != BudgetRule::None,
@@ -75,12 +93,13 @@ fn every_property() -> Vec<Watch<Retry>> {
         Watch::always("load-bounded", Text::new("Bounded load", "负载有界"), Text::new(
             "In any ten seconds, retries and hedges stay within the budgets: a share of the requests of the last twenty, and a small burst for each client.",
             "在任意十秒内，重试与对冲不超出预算：最近二十秒内请求的一定比例，加上每个客户端的少量突发。",
-        ), stateful_monitor(overloaded)).unless(sometimes(budget_refilled))
+        ), stateful_monitor(overloaded)).unless(sometimes(budget_disturbed))
             .regardless(stateful_monitor(claims::overloaded_regardless)),
         Watch::always("spread", Text::new("No stampede", "不蜂拥而至"), Text::new(
             "At no time do six in ten clients retry within the same ten milliseconds.",
             "绝不会有六成的客户端在十毫秒之内一起重试。",
-        ), stateful_monitor(stampede)),
+        ), stateful_monitor(stampede_despite_jitter)).with_goal(released::no_stampede())
+            .unless(stateful_monitor(stampede_excused)).regardless(stateful_monitor(stampede)),
         Watch::sometimes("known-key", Text::new("A key is recognised", "幂等键被认出"), Text::new(
             "The service receives a request that it has already charged, and answers without charging again.",
             "服务收到已扣过款的请求，直接答复而不再扣款。",

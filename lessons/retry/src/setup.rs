@@ -114,6 +114,9 @@ impl Lesson for RetryLesson {
         if params.is_first_edition(&PARAMS) {
             variants = variants.and(crate::protocol::FIRST_EDITION);
         }
+        if params.edition(&PARAMS) < 3 {
+            variants = variants.and(crate::protocol::BEFORE_THIRD_EDITION);
+        }
         Retry {
             clients: count("clients"),
             attempts_max: count("attempts").into(),

@@ -28,7 +28,7 @@ impl Claims for VotingLesson {
         Service::new("pass-again").failing_with(is_failure),
         Service::of_stream("decide-again", byzantine::properties::commands),
     ];
-    const TOLERATE_WIPES: &'static [&'static str] = &["ic1", "ic2", "right-output"];
+    const TOLERATE_WIPES: &'static [&'static str] = &["ic1", "ic2"];
     const PROMISES: &'static [Promise] = &[
         Promise::new(
             "right-output",

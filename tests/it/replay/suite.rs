@@ -499,4 +499,12 @@ pub const SUITE: &[Case] = &[
                  3100ms wipe S4\n6s end",
         digest: "a02e0b343f4e3c53",
     },
+    Case {
+        name: "the replies of the backup are lost",
+        lesson: "retry",
+        params: &[("ask_every_ms", 100)],
+        seed: 36,
+        script: "0s crash S\n0s cut B>C1\n6s end",
+        digest: "7d0b62d2e4cda6d2",
+    },
 ];

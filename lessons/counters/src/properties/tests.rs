@@ -75,8 +75,19 @@ fn a_wiped_client_is_not_taken_for_its_former_self() {
 
 #[test]
 fn a_retry_after_a_wipe_counts_twice() {
-    let script = "0s cut R1>C1; 0s request C1 add 5; 5s crash R1; 5.1s wipe R1; 15s end";
-    check(&[], script, &["never-over", "converge"]);
+    let script = "0s cut R1>C1; 10ms request C1 add 1; 300ms crash R1; 301ms wipe R1; 2s end";
+    for mode in 0..3 {
+        let views = played(&[("mode", mode), ("fan", 1), ("gossip_ms", 100)], script).properties();
+        let verdict = |id: &str| &views.iter().find(|view| view.id == id).unwrap().verdict;
+        assert!(matches!(verdict("never-over"), Verdict::Unclaimed(_, why) if why.en.contains("in fact broken")));
+        assert!(matches!(verdict("converge"), Verdict::Unclaimed(..)));
+    }
+}
+
+#[test]
+fn a_wipe_excuses_no_other_double_count() {
+    let script = "0s cut R1>C1; 10ms request C1 add 1; 200ms crash R1; 201ms wipe R1; 9s end";
+    assert!(testkit::played::<This>(given!["variant" = "merge-adds"], 1, script).failed().contains(&"never-over"));
 }
 
 #[test]

@@ -52,6 +52,16 @@ pub fn silence_max(heartbeat: &Heartbeat) -> Micros {
     }
 }
 
+/// How long a cut lasts at most until the monitor suspects the server behind it.
+pub fn cut_noticed_within(heartbeat: &Heartbeat) -> Micros {
+    match &heartbeat.accrual {
+        // A server that was never heard is trusted for a fixed time, which can outlast every learned timeout.
+        Some(accrual) => patience_max(heartbeat, accrual).max(heartbeat.timeout() + heartbeat.interval),
+        // Here that time is over before a first order can be due.
+        None => heartbeat.timeout(),
+    }
+}
+
 /// A span in seconds, such as `2.5`.
 pub fn seconds(span: Micros) -> String {
     decimal(span.0 as f64 / 1e6, 1)
@@ -131,19 +141,36 @@ pub struct JustifiedSuspicion {
     silent: Vec<FaultTracker>,
     /// Whether something was wrong with the way from each server to the monitor, and back.
     links: Vec<[FaultTracker; 2]>,
+    /// For each server, how many messages the monitor must still read from it, and it from the monitor, until they have
+    /// replaced all that they measured during a fault.
+    to_replace: Vec<[u16; 2]>,
+    /// Whether this is the check of earlier releases, which overlooks `to_replace` and timers that are fired by hand.
+    is_released: bool,
 }
 
-/// Leaves out `link`, which never changes.
+/// Leaves out `link` and `is_released`, which never change.
 impl Hash for JustifiedSuspicion {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        (&self.impaired, &self.silent, &self.links).hash(hasher);
+        (&self.impaired, &self.silent, &self.links, &self.to_replace).hash(hasher);
     }
 }
 
 impl JustifiedSuspicion {
     /// Nothing was wrong so far.
     pub fn new(link: LinkSettings) -> Self {
-        Self { link, impaired: Vec::new(), silent: Vec::new(), links: Vec::new() }
+        Self {
+            link,
+            impaired: Vec::new(),
+            silent: Vec::new(),
+            links: Vec::new(),
+            to_replace: Vec::new(),
+            is_released: false,
+        }
+    }
+
+    /// The check as earlier releases had it.
+    pub fn released(link: LinkSettings) -> Self {
+        Self { is_released: true, ..Self::new(link) }
     }
 
     /// Records the faults present after a step.
@@ -153,8 +180,13 @@ impl JustifiedSuspicion {
         self.impaired.resize(nodes, FaultTracker::default());
         self.silent.resize(nodes, FaultTracker::default());
         self.links.resize(nodes, [FaultTracker::default(); 2]);
+        // A heartbeat that is sent early teaches the accrual detector an interval that is too short.
+        let hurried = inputs(records).find_map(|input| match input {
+            Input::FireTimer(id, _) if !self.is_released && *id < world.protocol().monitor() => Some(*id),
+            _ => None,
+        });
         for id in world.ids() {
-            self.impaired[id.index()].update(is_impaired(world, id), now);
+            self.impaired[id.index()].update(is_impaired(world, id) || hurried == Some(id), now);
             self.silent[id.index()].update(is_silent(world, id), now);
         }
         // A dropped message no longer reveals its link, so a fault of any message counts for every link.
@@ -181,10 +213,48 @@ impl JustifiedSuspicion {
         }
     }
 
+    /// Counts the messages that replace what a watcher measured during a fault. Time alone does not tell: a paused
+    /// server gets no new answers, and the accrual detector does not learn from the heartbeats that have waited.
+    fn track_measurements(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) {
+        let heartbeat = world.protocol();
+        let timeout = heartbeat.timeout();
+        let delivered = records.iter().find_map(|record| match record.what {
+            What::Delivered { from, to, .. } => Some((from, to)),
+            _ => None,
+        });
+        self.to_replace.resize(world.slots().len(), [0; 2]);
+        for server in heartbeat.server_ids() {
+            for (side, watcher, target) in [(0, monitor, server), (1, server, monitor)] {
+                let remembered = match &heartbeat.accrual {
+                    _ if watcher == server => DELAYS_MAX as u16,
+                    Some(accrual) => accrual.window,
+                    // A fixed timeout also measures the heartbeats that have waited.
+                    None => continue,
+                };
+                // Messages that a fault has touched can be on their way for up to a timeout.
+                let is_disturbed = self.had_fault(world, watcher, target, timeout);
+                let was_paused = self.silent[watcher.index()].is_recent(world.now(), timeout);
+                let left = &mut self.to_replace[server.index()][side];
+                if is_disturbed {
+                    // One more, because an interval lies between two messages.
+                    *left = remembered + 1;
+                } else if delivered == Some((target, watcher)) && !was_paused {
+                    *left = left.saturating_sub(1);
+                }
+            }
+        }
+    }
+
     /// Whether a watcher had a reason to suspect a node.
     fn has_reason(&self, world: &World<Heartbeat>, watcher: NodeId, target: NodeId) -> bool {
+        let (server, side) = if watcher > target { (target, 0) } else { (watcher, 1) };
+        let is_misled = self.to_replace.get(server.index()).is_some_and(|left| left[side] > 0);
+        is_misled || self.had_fault(world, watcher, target, fault_effect_span(world.protocol()))
+    }
+
+    /// Whether a fault that can cause this suspicion was present at most `span` ago.
+    fn had_fault(&self, world: &World<Heartbeat>, watcher: NodeId, target: NodeId, span: Micros) -> bool {
         let heartbeat = world.protocol();
-        let span = fault_effect_span(heartbeat);
         let recent = |wrong: FaultTracker| wrong.is_recent(world.now(), span);
         let is_monitor = watcher >= heartbeat.monitor();
         let server = if is_monitor { target } else { watcher };
@@ -201,6 +271,9 @@ impl JustifiedSuspicion {
 impl Check for JustifiedSuspicion {
     fn check(&mut self, monitor: NodeId, world: &World<Heartbeat>, records: &[Record<Heartbeat>]) -> Signal {
         self.track(monitor, world, records);
+        if !self.is_released {
+            self.track_measurements(monitor, world, records);
+        }
         let mut new_suspicions = notes(records).filter_map(|(watcher, note)| match note {
             Note::Suspected { node } => Some((watcher, *node)),
             _ => None,
@@ -400,12 +473,19 @@ pub struct NoOrderInDoubt {
     /// An order is tolerated after a recent fault of the monitor itself. If this is set, only those orders are hits;
     /// otherwise only the others are.
     reports_tolerated: bool,
+    /// Whether this is the check of earlier releases, which overlooks servers that were never heard.
+    is_released: bool,
 }
 
 impl NoOrderInDoubt {
     /// The check that hits at tolerated orders instead of violations.
     pub fn tolerated_orders() -> Self {
         Self { reports_tolerated: true, ..Self::default() }
+    }
+
+    /// The check as earlier releases had it.
+    pub fn released() -> Self {
+        Self { is_released: true, ..Self::default() }
     }
 }
 
@@ -422,7 +502,7 @@ impl Check for NoOrderInDoubt {
         let is_faulty = is_impaired(world, monitor) || is_silent(world, monitor);
         self.monitor_fault.update(is_faulty, now);
         // After `patience`, every cut-off server is suspected. After a fault of its own, the monitor needs longer.
-        let patience = silence_max(heartbeat);
+        let patience = if self.is_released { silence_max(heartbeat) } else { cut_noticed_within(heartbeat) };
         let is_long_ago = |since: &&Option<Micros>| since.is_some_and(|at| now - at > patience);
         let recovery_span = patience + heartbeat.interval + heartbeat.interval;
         let silent = self.cut_since.iter().filter(is_long_ago).count();

@@ -22,10 +22,15 @@ pub enum Message {
         /// When it sent the last heartbeat that the monitor has heard, by its own clock.
         heard: LocalUs,
     },
-    /// A server has stopped as ordered.
+    /// A server has stopped as ordered. Only edition 1 sends this, which does not say which order it confirms.
     Stopped,
     /// A message between the members of a SWIM group.
     Swim(Packet),
+    /// The process that an order was for has stopped, or is gone.
+    StoppedFor {
+        /// The heartbeat that the order named.
+        heard: LocalUs,
+    },
 }
 
 /// The timers of nodes.

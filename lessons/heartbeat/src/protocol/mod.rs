@@ -27,8 +27,8 @@
 //! own clock alone.
 //!
 //! # Why it is right
-//! 1. *Completeness*: a node that is down sends nothing. The freshness point is a number that no late message
-//!    moves, and the watcher's clock passes it.
+//! 1. *Completeness*: a node that is down sends nothing. Once its last message has arrived, nothing moves the
+//!    freshness point, and the watcher's clock passes it.
 //! 2. *Accuracy*: the next heartbeat of a server that runs arrives one interval and the variation of the delay
 //!    after the last one at the latest. The timeout is longer.
 //! 3. *The watcher's own pause* is no evidence against others: their heartbeats may be waiting for it. A watcher
@@ -46,6 +46,7 @@
 //!   process that the order was for is gone.
 //! - A clock that runs at half its rate makes its node suspected: its heartbeats do come late.
 //! - A lasting delay is adopted after eight heartbeats: it cannot be told from a difference between the clocks.
+//!   The delay of the first heartbeat that a watcher hears after its start is adopted at once, however long it is.
 //! - The accrual detector counts from the arrival, as in its paper. So a late heartbeat revives a dead server.
 //! - With the accrual detector only the monitor learns; servers judge it by the fixed timeout. Akka leaves out
 //!   intervals that end while a server is suspected. When heartbeats become slower for good, it could then go on
@@ -122,6 +123,11 @@ pub enum Variant {
 }
 
 together!(Variant);
+
+/// In edition 1, a confirmation names no order, a server takes the acknowledgements of its earlier process, and the
+/// accrual detector can learn from a pause. This is a spare bit and not a [`Variant`], because released programs match
+/// that enum exhaustively.
+pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
 
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
@@ -207,6 +213,10 @@ impl Heartbeat {
     pub fn server_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(NodeId)
     }
+
+    fn is_first_edition(&self) -> bool {
+        self.variants.contains(FIRST_EDITION)
+    }
 }
 
 /// Volatile state, which is lost in a crash.
@@ -252,6 +262,10 @@ impl Protocol for Heartbeat {
         self.servers.saturating_add(self.monitors)
     }
 
+    fn separates_slowness_from_drift(&self) -> bool {
+        !self.is_first_edition()
+    }
+
     fn boot(&self, (): &mut (), cx: &mut Cx<Self>) -> Node {
         if let Some(swim) = &self.swim {
             Node::Member(swim.boot_member(cx))
@@ -268,6 +282,7 @@ impl Protocol for Heartbeat {
                 self.on_heartbeat(monitor, from, *sent_at, cx);
             }
             (Node::Monitor(monitor), Message::Stopped) => monitor.on_stopped(from),
+            (Node::Monitor(monitor), Message::StoppedFor { heard }) => monitor.on_stopped_for(from, *heard),
             (Node::Server(server), Message::Ack { sent_at }) => self.on_ack(server, from, *sent_at, cx),
             (Node::Server(server), Message::Stop { heard }) => self.on_stop(server, from, *heard, cx),
             (Node::Member(member), Message::Swim(packet)) => {

@@ -47,6 +47,13 @@ impl Monitor {
         u16::try_from(trusted.count()).unwrap_or(u16::MAX)
     }
 
+    /// Only the confirmation of the standing order ends it. That of an earlier order was about an earlier process.
+    pub(super) fn on_stopped_for(&mut self, from: NodeId, confirmed: LocalUs) {
+        if matches!(self.orders[from.index()], Order::Standing { heard, .. } if heard == confirmed) {
+            self.on_stopped(from);
+        }
+    }
+
     /// A server has stopped or restarted. If it has been heard from since, it can be given a new
     /// order.
     pub(super) fn on_stopped(&mut self, from: NodeId) {
@@ -75,8 +82,10 @@ impl Heartbeat {
     /// A heartbeat proves that its server was alive at `sent_at`. Even an outdated heartbeat is acknowledged.
     pub(super) fn on_heartbeat(&self, monitor: &mut Monitor, from: NodeId, sent_at: LocalUs, cx: &mut Cx<Self>) {
         let now = self.clock_us(cx);
-        // Just after a pause of the monitor, the gaps between arrivals say nothing about the server.
-        let learns = !self.is_quiet(&monitor.looks, cx);
+        // Just after a pause of the monitor, the gaps between arrivals say nothing about the server. A heartbeat
+        // that has waited can be read before the look that notices the pause.
+        let has_just_resumed = !self.is_first_edition() && self.notices_pause(&monitor.looks, self.look_every(), cx);
+        let learns = !has_just_resumed && !self.is_quiet(&monitor.looks, cx);
         let server = &mut monitor.servers[from.index()];
         let ends_suspicion = match &self.accrual {
             Some(accrual) => self.heard_by_accrual(accrual, server, (sent_at, now), learns),

@@ -48,6 +48,10 @@ impl Heartbeat {
 
     /// The monitor lived when it answered, so it lived after the heartbeat was sent.
     pub(super) fn on_ack(&self, server: &mut Server, node: NodeId, sent_at: LocalUs, cx: &mut Cx<Self>) {
+        // The answer to an earlier process may be of any age, and this one knows no delay yet to compare it with.
+        if sent_at < server.booted_at && !self.is_first_edition() {
+            return;
+        }
         let now = self.clock_us(cx);
         let watched = &mut server.monitors[usize::from(node.0 - self.servers)];
         if !server.stopped && self.heard(watched, sent_at, now) {
@@ -64,6 +68,7 @@ impl Heartbeat {
             cx.disarm(Timer::Beat);
             cx.note(Note::StoppedAsTold);
         }
-        cx.send(from, Message::Stopped);
+        let confirmation = if self.is_first_edition() { Message::Stopped } else { Message::StoppedFor { heard } };
+        cx.send(from, confirmation);
     }
 }

@@ -120,14 +120,19 @@ impl Heartbeat {
         elapsed_us(cx) < looks.quiet_until
     }
 
+    /// Whether a watcher that checks at the given interval sees that its check is much too late.
+    pub(super) fn notices_pause(&self, looks: &Looks, every: Micros, cx: &Cx<Self>) -> bool {
+        elapsed_us(cx) - looks.last > span_us(every) * 3 / 2 && !self.variants.has(Variant::BlamesOwnPause)
+    }
+
     /// Whether a watcher that checks at the given interval may judge others now. It may not if its
     /// own check is late: the missing messages may be waiting for it.
     pub(super) fn may_judge(&self, looks: &mut Looks, every: Micros, cx: &mut Cx<Self>) -> bool {
         let now = elapsed_us(cx);
         let gap_us = now - looks.last;
+        let was_paused = self.notices_pause(looks, every, cx);
         looks.last = now;
-        let was_paused = gap_us > span_us(every) * 3 / 2;
-        if was_paused && !self.variants.has(Variant::BlamesOwnPause) {
+        if was_paused {
             if now >= looks.quiet_until {
                 cx.note(Note::WasAway { gap_us });
             }

@@ -1,6 +1,7 @@
 //! The tests that every lesson passes.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod old_news;
 mod practice;
 
 testkit::lesson_tests!(

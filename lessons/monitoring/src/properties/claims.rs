@@ -9,7 +9,7 @@ use crate::protocol::{Alert, FRESH, Monitoring, Note, SILENCE, Sample, WINDOW};
 use core::hash::{Hash, Hasher};
 use engine::checks::{Monitor, Signal, Watch};
 use engine::i18n::{Text, text};
-use engine::sim::{Input, LinkSettings, Micros, NodeId, Power, Record, RecordId, What, World};
+use engine::sim::{InFlight, Input, LinkSettings, Micros, NodeId, Power, Record, RecordId, What, World};
 use kit::scene::decimal;
 use kit::{inputs, notes};
 
@@ -119,6 +119,11 @@ impl Hash for UsersReachable {
 /// A message that takes longer than this was held up.
 const HELD_UP: Micros = Micros::from_ms(200);
 
+/// Links keep the order of messages, so one that is held up delays those after it, also once its link is mended.
+pub(super) fn is_held_up(flight: &InFlight<Monitoring>) -> bool {
+    flight.held || flight.leg.until_at - flight.leg.from_at > HELD_UP
+}
+
 impl UsersReachable {
     fn new(link: LinkSettings) -> Self {
         let fault_free = FaultFree::default();
@@ -134,16 +139,12 @@ impl UsersReachable {
         let is_degraded = |(from, to): &(NodeId, NodeId)| {
             network.cut(*from, *to).is_some() || network.settings(*from, *to) != self.link
         };
-        // Links keep the order of messages, so one that is held up delays those after it.
         let mut flights = world.in_flight().values();
         let has_fault = is_impaired(world, monitor)
             || is_impaired(world, users)
             || ways.iter().any(is_degraded)
             || inputs(records).any(is_tampered)
-            || flights.any(|flight| {
-                let is_late = flight.held || flight.leg.until_at - flight.leg.from_at > HELD_UP;
-                is_late && ways.contains(&(flight.from, flight.to))
-            });
+            || flights.any(|flight| is_held_up(flight) && ways.contains(&(flight.from, flight.to)));
         self.fault_free.update(has_fault, world.now());
     }
 }
@@ -248,6 +249,8 @@ impl Claim for Noticed {
 pub struct AllClear {
     /// Whether the clocks of the monitor and the users have run at their usual rate.
     clocks: FaultFree,
+    /// How many alerts about failures were on the monitor's disk after the last step.
+    alerts: u8,
 }
 
 /// Samples are a little older than the monitor takes them to be, as they travel.
@@ -255,8 +258,8 @@ const FRESH_ENOUGH: Micros = Micros(FRESH.0 + 100_000);
 
 impl Claim for AllClear {
     const FAILED_ASSUMPTION: Text = Text::new(
-        "the clocks of M and U had not run at the right rate for two seconds.",
-        "M 和 U 的时钟以正确的快慢运行还不到两秒。",
+        "M's disk lost an alert, or the clocks of M and U had not run at the right rate for two seconds.",
+        "M 的磁盘丢失了告警，或者 M 和 U 的时钟以正确的快慢运行还不到两秒。",
     );
 
     fn check(&mut self, world: &World<Monitoring>, records: &[Record<Monitoring>]) -> Finding {
@@ -271,8 +274,11 @@ impl Claim for AllClear {
             Note::Resolved { alert } => is_about_failures(*alert),
             _ => false,
         });
+        let alerts: u8 = firing(world).iter().map(|alert| u8::from(is_about_failures(*alert))).sum();
+        let alerts_before = core::mem::replace(&mut self.alerts, alerts);
         if !ends {
-            return Finding::Kept;
+            // An alert that is lost with the disk ends without a note.
+            return if alerts < alerts_before { Finding::AssumptionFailed } else { Finding::Kept };
         }
         let clock = world.slot(monitoring.users()).map(|slot| &slot.clock);
         let users_now = clock.map_or(Micros::ZERO, |clock| clock.monotonic(world.now()));

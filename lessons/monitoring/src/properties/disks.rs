@@ -8,7 +8,7 @@
 //! whole numbers.
 
 use super::super::parts::{HONEST, firing, is_full, used_ppm};
-use super::claims::{Claim, FaultFree, Finding, is_impaired};
+use super::claims::{Claim, FaultFree, Finding, is_held_up, is_impaired};
 use crate::protocol::{AHEAD, Alert, FULL_PPM, GUARD_PPM, Monitoring, Note, TREND};
 use core::hash::{Hash, Hasher};
 use engine::i18n::{Text, text};
@@ -77,7 +77,11 @@ impl Steady {
         let (monitor, users) = (monitoring.monitor(), monitoring.users());
         let is_tampered = inputs(records)
             .any(|input| matches!(input, Input::Message(..) | Input::FireTimer(..) | Input::Request(..)));
-        let is_degraded = |from, to| network.cut(from, to).is_some() || network.settings(from, to) != self.link;
+        let held_up = world.in_flight().values().filter(|flight| is_held_up(flight));
+        let held_up: Vec<_> = held_up.map(|flight| (flight.from, flight.to)).collect();
+        let is_degraded = |from, to| {
+            network.cut(from, to).is_some() || network.settings(from, to) != self.link || held_up.contains(&(from, to))
+        };
         let has_fault = |id: NodeId| {
             let lies = world.slot(id).is_some_and(|slot| slot.lie != HONEST);
             let has_bad_link = [monitor, users].iter().any(|other| is_degraded(id, *other) || is_degraded(*other, id));

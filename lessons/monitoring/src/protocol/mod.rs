@@ -36,7 +36,8 @@
 //! - Where samples do not reach back to the beginning of a window, the time before them counts as time without failures.
 //!   That can be enough to see that too much has failed, and is never enough to see that it has not.
 //! - Prometheus extrapolates growth to the ends of the window. Here it is the difference of real samples, the first of which
-//!   may be a little older than the window.
+//!   may be a little older than the window. One that is more than a second older can raise an alert about failures, but
+//!   cannot end one. Nor can a counter that has begun anew within the window.
 //! - An hour of the workbook is twelve seconds here.
 //! - When a disk will be full is told by the line that fits its samples best, at a moment some seconds ahead.
 //!
@@ -99,6 +100,10 @@ pub enum Variant {
 }
 
 together!(Variant);
+
+/// In edition 1, a sample of any age counts as an answer, and a window may reach across a gap or a restart. This is a
+/// spare bit and not a [`Variant`], because released programs match that enum exhaustively.
+pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
 
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
@@ -186,6 +191,10 @@ impl Monitoring {
             Alert::Errors | Alert::FastBurn | Alert::SlowBurn | Alert::FullSoon { .. } => true,
         }
     }
+
+    fn is_first_edition(&self) -> bool {
+        self.variants.contains(FIRST_EDITION)
+    }
 }
 
 /// Durable state, which survives a crash.
@@ -257,6 +266,10 @@ impl Protocol for Monitoring {
         self.servers + 3
     }
 
+    fn separates_slowness_from_drift(&self) -> bool {
+        !self.is_first_edition()
+    }
+
     fn boot(&self, _: &mut Disk, cx: &mut Cx<Self>) -> Node {
         match cx.me() {
             me if me == self.users() => Node::Users(self.boot_users(cx)),
@@ -284,7 +297,7 @@ impl Protocol for Monitoring {
                 self.answer_scrape(sample, *asked_at, cx);
             }
             (Node::Monitor(monitor), Message::Sample { asked_at, sample }) => {
-                self.take_sample(monitor, from, *asked_at, *sample);
+                self.take_sample(monitor, from, *asked_at, *sample, cx.monotonic());
                 if self.is_eager && from == self.users() {
                     self.judge_errors(monitor, &mut disk.firing, cx);
                 }

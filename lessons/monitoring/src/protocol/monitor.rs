@@ -22,7 +22,7 @@ pub struct Target {
     pub samples: Vec<Sample>,
     /// When the monitor asked for the newest, by its own clock.
     pub asked_at: Micros,
-    /// How many scrapes it has not answered since.
+    /// How many scrapes there have been since it last answered in time.
     pub missed: u8,
     /// Since when the condition of its disk warning has held.
     pub filling_since: Option<Micros>,
@@ -91,13 +91,23 @@ impl Monitoring {
     }
 
     /// Stores a node's sample. An older sample that arrives out of order is discarded.
-    pub(super) fn take_sample(&self, monitor: &mut Monitor, from: NodeId, asked_at: Micros, sample: Sample) {
+    pub(super) fn take_sample(
+        &self,
+        monitor: &mut Monitor,
+        from: NodeId,
+        asked_at: Micros,
+        sample: Sample,
+        now: Micros,
+    ) {
         let target = &mut monitor.targets[from.index()];
         if target.samples.last().is_some_and(|newest| sample.at <= newest.at) {
             return;
         }
         target.asked_at = asked_at;
-        target.missed = 0;
+        // No rule is evaluated on a sample that comes too late, so the monitor is as blind as without it.
+        if target.is_fresh(now) || self.is_first_edition() {
+            target.missed = 0;
+        }
         target.samples.push(sample);
         let windows = self.rules().into_iter().map(|rule| rule.long);
         let longest_rule_window = windows.max().unwrap_or(WINDOW);
@@ -114,7 +124,10 @@ impl Monitoring {
     fn judge(&self, monitor: &mut Monitor, firing: &mut Vec<Alert>, cx: &mut Cx<Self>) {
         let now = cx.monotonic();
         for (node, target) in self.target_ids().zip(&monitor.targets) {
-            self.settle(firing, Alert::Silent { node }, target.is_silent(), cx);
+            // A sample that came in time can have grown old during a pause of the monitor.
+            let may_end = target.is_fresh(now) || self.is_first_edition();
+            let is_silent = target.is_silent().filter(|is_silent| *is_silent || may_end);
+            self.settle(firing, Alert::Silent { node }, is_silent, cx);
         }
         let wait = self.disks.map_or(Micros::ZERO, |disks| disks.pending_for);
         for (node, target) in self.server_ids().zip(&mut monitor.targets) {

@@ -3,7 +3,8 @@
 //!
 //! The *budget* is the share of requests that may fail over 30 days. Shares are in parts per million (ppm).
 
-use super::{Alert, Monitoring, Sample, Variant};
+use super::counters::beginning;
+use super::{Alert, FRESH, Monitoring, Sample, Variant};
 use engine::sim::Micros;
 
 /// The simulated time that represents one hour in the workbook.
@@ -74,7 +75,15 @@ impl Monitoring {
         let allowed = weighted(grown.requests, window) * u128::from(limit_ppm);
         let lacks_failure = self.variants.has(Variant::NeedsOneFailure) && grown.failed == 0;
         let is_over = failed > allowed && !lacks_failure;
-        let covers_window = grown.over >= window;
-        (is_over || covers_window).then_some(is_over)
+        if is_over || self.is_first_edition() {
+            return (is_over || grown.over >= window).then_some(is_over);
+        }
+        if grown.over > window + FRESH {
+            // The window begins in a gap between samples, whose many good requests can hide the recent failures.
+            return self.exceeds(limit_ppm, window, &samples[beginning(samples, window) + 1..]);
+        }
+        // A counter that has begun anew does not know what failed before.
+        let counted_for = samples.last().map_or(Micros::ZERO, |newest| newest.at - newest.born);
+        (grown.over >= window && counted_for >= window).then_some(false)
     }
 }

@@ -2,18 +2,18 @@
 //! and payments that the backup still holds.
 //!
 //! A monitor is called after each step, with that step's records, and returns a text when it hits. A `&mut` first
-//! argument is its memory between steps. Three monitors report no violation, but a fault that suspends a guarantee:
-//! `client_impaired`, `budget_refilled` and `lost_payment`.
+//! argument is its memory between steps. Four monitors report no violation, but what suspends a guarantee:
+//! `client_impaired`, `budget_disturbed`, `stampede_excused` and `lost_payment`.
 
 use super::payments::Payments;
 use crate::protocol::policy::idempotency::Key;
-use crate::protocol::{BACKUP, Call, Note, Reply, Retry, Timer};
+use crate::protocol::{BACKUP, BudgetRule, Call, Node, Note, Reply, Retry, Stage, Timer};
 use crate::view::name;
 use engine::checks::{Monitor, Signal};
 use engine::i18n::{Text, say, text};
-use engine::sim::{Micros, NodeId, Record, RecordId, What, World};
+use engine::sim::{Input, Micros, NodeId, Record, RecordId, What, World};
 use kit::scene::decimal;
-use kit::{answers, bilingual, find_in_notes, join_with, notes, runs_at_full_speed};
+use kit::{add_once, answers, bilingual, find_in_notes, is_down, join_with, notes, runs_at_full_speed};
 use litemap::LiteMap;
 use std::collections::VecDeque;
 
@@ -84,8 +84,29 @@ pub(super) fn client_impaired(world: &World<Retry>, records: &[Record<Retry>]) -
     ))
 }
 
+/// Hits when a fault lets a client retry more often than [`Retry::retries_max`] allows for.
+pub(super) fn budget_disturbed(world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+    budget_refilled(world, records).or_else(|| budget_drifts(world, records))
+}
+
+/// Hits when the clock of a client drifts, and its budget is a percentage, whose window that clock measures.
+fn budget_drifts(world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+    let has_window = matches!(world.protocol().budget, BudgetRule::Percent { .. });
+    let drifts = |id| world.slot(id).is_some_and(|slot| slot.clock.drift_ppm() != 0);
+    let who = records.iter().find_map(|record| match record.what {
+        What::Input { node: Some(id), .. } if has_window && world.protocol().is_client(id) && drifts(id) => {
+            Some(name(id))
+        }
+        _ => None,
+    })?;
+    Some(text!(
+        "the clock by which {who} measures its budget ran at the wrong rate.",
+        "{who} 用来计算预算的时钟快慢不准。"
+    ))
+}
+
 /// Hits when a client restarts with a full budget, so that [`overloaded`] resets its count of retries.
-pub(super) fn budget_refilled(world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+fn budget_refilled(world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
     let who = records.iter().find_map(|record| match record.what {
         What::Booted { node } if record.at > Micros::ZERO && world.protocol().is_client(node) => Some(name(node)),
         _ => None,
@@ -178,8 +199,17 @@ fn forget<T>(times: &mut VecDeque<T>, oldest: Micros, at: impl Fn(&T) -> Micros)
     }
 }
 
-/// Hits when there are more retries than the budgets allow. A client's restart resets the count.
-pub(super) fn overloaded(load: &mut Load, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+/// Hits when there are more retries than the budgets allow. A client's restart resets the count, and
+/// [`budget_drifts`] ends it.
+pub(super) fn overloaded(
+    (load, has_drifted): &mut (Load, bool),
+    world: &World<Retry>,
+    records: &[Record<Retry>],
+) -> Option<Text> {
+    *has_drifted |= budget_drifts(world, records).is_some();
+    if *has_drifted {
+        return None;
+    }
     let resets_at_restart = true;
     let (who, retries, most) = excess(load, resets_at_restart, world, records)?;
     Some(text!(
@@ -238,15 +268,60 @@ const NAMED_MAX: usize = 12;
 /// The window within which events count as simultaneous.
 const SIMULTANEOUS: Micros = Micros::from_ms(10);
 
-/// Hits when six in ten clients retry simultaneously. `sent` has the time and the client of the latest retries.
-pub(super) fn stampede(
-    sent: &mut VecDeque<(Micros, NodeId)>,
+/// The time and the client of the latest retries.
+type Retries = VecDeque<(Micros, NodeId)>;
+
+/// Hits when six in ten clients retry simultaneously, whatever the cause.
+pub(super) fn stampede(sent: &mut Retries, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+    stampede_among(|_| true, sent, world, records)
+}
+
+/// Like [`stampede`], but counts only the clients that jitter can keep apart. Their waits end when they were drawn to,
+/// and they retry one request at a time. `disturbed` has the clients whose waits a fault has changed.
+pub(super) fn stampede_despite_jitter(
+    (sent, disturbed): &mut (Retries, Vec<NodeId>),
+    world: &World<Retry>,
+    records: &[Record<Retry>],
+) -> Option<Text> {
+    for record in records {
+        let What::Input { input, node } = &record.what else { continue };
+        let affected = match **input {
+            Input::FireTimer(id, _) => Some(id),
+            // A crash ends a client's waits, and changes no later one.
+            _ => node.filter(|id| !is_healthy(world, *id) && !is_down(world, *id)),
+        };
+        if let Some(id) = affected {
+            add_once(disturbed, id);
+        }
+    }
+    let has_one_request = |id| {
+        let ops = world.node(id).and_then(Node::client).into_iter().flat_map(|client| &client.ops);
+        ops.filter(|op| !matches!(op.stage, Stage::AtBackup(_))).count() <= 1
+    };
+    stampede_among(|id| !disturbed.contains(&id) && has_one_request(id), sent, world, records)
+}
+
+/// Hits at a stampede. It matters only if [`stampede_despite_jitter`] has not reported that stampede.
+pub(super) fn stampede_excused(sent: &mut Retries, world: &World<Retry>, records: &[Record<Retry>]) -> Option<Text> {
+    stampede(sent, world, records).map(|_| {
+        Text::new(
+            "clients had several requests under way, or a fault changed how long they waited.",
+            "客户端同时有多个请求未完成，或者故障改变了它们的等待时间。",
+        )
+    })
+}
+
+/// Hits when six in ten clients retry simultaneously, and `counts` is true for each of them.
+fn stampede_among(
+    counts: impl Fn(NodeId) -> bool,
+    sent: &mut Retries,
     world: &World<Retry>,
     records: &[Record<Retry>],
 ) -> Option<Text> {
     for record in records {
         if let What::Fired { node, timer: Timer::Backoff(_) } = record.what
             && !sent.iter().any(|(_, id)| *id == node)
+            && counts(node)
         {
             sent.push_back((record.at, node));
         }

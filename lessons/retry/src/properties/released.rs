@@ -5,3 +5,7 @@ use super::*;
 pub(super) fn at_most_once() -> impl engine::checks::Monitor<Retry> {
     stateful_monitor(claims::number_charged_twice)
 }
+
+pub(super) fn no_stampede() -> impl engine::checks::Monitor<Retry> {
+    stateful_monitor(stampede)
+}

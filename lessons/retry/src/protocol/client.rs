@@ -4,7 +4,8 @@
 //!
 //! A *hedge* is a second copy of an unanswered attempt, and the two form a *round*. When a round fails, the client
 //! backs off and retries. Once it may not retry, it falls back on the backup or its cache, or fails, and reports that
-//! to the operator. `Op::unknown` says that a call may have taken effect without an answer.
+//! to the operator. `Op::unknown` says that a call may have taken effect without an answer. That is so once any call
+//! has left: a refusal speaks only for the copy that was refused, and the network may have made another.
 
 use super::policy::breaker::{Breaker, BreakerState, Outcome as CallOutcome};
 use super::policy::idempotency::Key;
@@ -256,6 +257,8 @@ impl Retry {
         match (op.request, client.price) {
             (Request::Pay { .. }, _) if self.backup => {
                 op.stage = Stage::AtBackup(why);
+                // The backup may keep the payment even if its answer never comes.
+                op.unknown |= !self.is_before_third_edition();
                 cx.note(Note::AskedBackup { sequence });
                 let call = self.call_of(op, cx.me());
                 cx.send(BACKUP, call);
@@ -323,10 +326,11 @@ impl Retry {
         false
     }
 
-    pub(super) fn on_client_message(&self, client: &mut Client, message: &Message, cx: &mut Cx<Self>) {
+    pub(super) fn on_client_message(&self, client: &mut Client, from: NodeId, message: &Message, cx: &mut Cx<Self>) {
         match message {
-            Message::Answer { id, attempt, answer } => self
-                .with_op(client, id.sequence, cx, |client, op, cx| self.on_answer(client, op, (*attempt, answer), cx)),
+            Message::Answer { id, attempt, answer } => self.with_op(client, id.sequence, cx, |client, op, cx| {
+                self.on_answer(client, op, (from, *attempt, answer), cx)
+            }),
             // A duplicate acknowledgement must not send the next report again, or reports would multiply on a network
             // that duplicates messages.
             Message::Recorded { id } => {
@@ -347,7 +351,7 @@ impl Retry {
         &self,
         client: &mut Client,
         op: &mut Op,
-        (attempt, answer): (u32, &Answer),
+        (from, attempt, answer): (NodeId, u32, &Answer),
         cx: &mut Cx<Self>,
     ) -> bool {
         let reply = match answer {
@@ -366,7 +370,7 @@ impl Retry {
                 };
             }
             Answer::Busy { retry_after } => {
-                return self.on_busy(client, op, attempt, retry_after.as_deref(), cx);
+                return self.on_busy(client, op, (from, attempt), retry_after.as_deref(), cx);
             }
         };
         self.tell_breaker(client, op, SUCCEEDED, cx);
@@ -382,17 +386,19 @@ impl Retry {
         &self,
         client: &mut Client,
         op: &mut Op,
-        attempt: u32,
+        (from, attempt): (NodeId, u32),
         retry_after: Option<&str>,
         cx: &mut Cx<Self>,
     ) -> bool {
         let sequence = op.sequence;
+        // The call to the backup has the number of the last attempt, so only the sender tells the refusals apart.
+        let counts_for_backup = from == BACKUP || self.is_before_third_edition();
         match op.stage {
             Stage::Calling if attempt >= op.round_from => {
                 op.turned_away += 1;
                 cx.note(Note::TurnedAway { sequence });
-                if op.attempts == op.turned_away {
-                    // Nothing that was sent can have taken effect.
+                if self.is_before_third_edition() && op.attempts == op.turned_away {
+                    // This is wrong if the network has duplicated a call or a refusal.
                     op.unknown = false;
                 }
                 let hedges = op.attempts - op.round_from;
@@ -407,7 +413,7 @@ impl Retry {
                 self.on_failed_attempt(client, op, at_least, cx)
             }
             // The backup is full, too.
-            Stage::AtBackup(why) if attempt == op.attempts => self.fail(client, op, why, cx),
+            Stage::AtBackup(why) if counts_for_backup && attempt == op.attempts => self.fail(client, op, why, cx),
             // A reply to an abandoned attempt, or an old duplicate.
             _ => true,
         }

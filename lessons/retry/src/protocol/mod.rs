@@ -114,6 +114,9 @@ together!(Variant);
 /// programs match that enum exhaustively.
 pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
 
+/// In editions 1 and 2, a client may report "no charge" although a copy of its payment can still be charged.
+pub(crate) const BEFORE_THIRD_EDITION: Variants<Variant> = Variants::of_bits(1 << 62);
+
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
     pub const ALL: [Self; 5] = [Self::None, Self::NoKey, Self::NoJitter, Self::NoBudget, Self::NeverHalfOpens];
@@ -258,7 +261,9 @@ impl Retry {
             BudgetRule::Tokens { max_milli, ratio_milli } => {
                 let spent_milli = clients * u64::from(max_milli - max_milli / 2);
                 let successes = requests + clients * OPS_MAX as u64;
-                Some((spent_milli + successes * u64::from(ratio_milli)) / 1_000)
+                // A hedge pays after it has looked at the bucket, so each client's last one may take it below half.
+                let last_hedges = if self.hedge_after.is_some() { clients } else { 0 };
+                Some((spent_milli + successes * u64::from(ratio_milli)) / 1_000 + last_hedges)
             }
             // Each of the budget's windows that overlaps `window` grants its full allowance. It slides by a tenth, so
             // it spans at least nine tenths of its length.
@@ -300,10 +305,13 @@ impl Retry {
         Some(BreakerRule { open_for, ..rule })
     }
 
+    fn is_before_third_edition(&self) -> bool {
+        self.variants.contains(BEFORE_THIRD_EDITION)
+    }
+
     /// The time by which a client measures how long something has taken.
     fn elapsed(&self, cx: &Cx<Self>) -> Micros {
-        // `and` is the union, so it changes nothing if the bit is already set.
-        let is_first_edition = self.variants.and(FIRST_EDITION) == self.variants;
+        let is_first_edition = self.variants.contains(FIRST_EDITION);
         match is_first_edition {
             true => clock(cx),
             false => cx.monotonic(),
@@ -329,6 +337,10 @@ impl Protocol for Retry {
         FIRST_CLIENT.0.saturating_add(self.clients)
     }
 
+    fn separates_slowness_from_drift(&self) -> bool {
+        !self.is_before_third_edition()
+    }
+
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {
         match cx.me() {
             SERVICE => Node::Service(self.boot_service()),
@@ -352,7 +364,7 @@ impl Protocol for Retry {
             (Node::Operator(operator), Message::Report { id, outcome }) => {
                 self.on_report(operator, disk, from, (*id, *outcome), cx);
             }
-            (Node::Client(client), message) => self.on_client_message(client, message, cx),
+            (Node::Client(client), message) => self.on_client_message(client, from, message, cx),
             // These nodes are never sent any other message.
             (Node::Service(_) | Node::Backup(_) | Node::Operator(_), _) => {}
         }

@@ -194,7 +194,7 @@ pub struct Op {
     pub retries: u32,
     /// The breaker's permit for the outstanding call.
     pub permit: Option<Permit>,
-    /// True when an attempt was sent and no answer to it has come.
+    /// True once a call has gone to the service or to the backup, so that the request may take effect.
     pub unknown: bool,
     /// The current stage of the request.
     pub stage: Stage,

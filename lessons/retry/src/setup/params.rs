@@ -134,9 +134,9 @@ pub static PARAMS: [Param; 31] = [
         default: "usual",
         label: ("Story", "故事"),
         help: ("Chooses the cards and the questions. The system is the same.", "只决定卡片和问题，系统不变。")),
-    param!(edition,
+    param!(edition, newest: 3,
         help: (
-            "In edition 1, a client's breaker and budget measure time by its wall clock, which can jump.",
-            "在第 1 版中，客户端的断路器和预算按墙上时钟计时，而墙上时钟可能跳变。",
+            "In edition 1, a client's breaker and budget measure time by its wall clock, which can jump. In editions 1 and 2, a client may assume no charge although its payment is charged.",
+            "在第 1 版中，客户端的断路器和预算按墙上时钟计时，而墙上时钟可能跳变。在第 1、2 版中，付款明明会被扣款，客户端却可能认为未扣款。",
         )),
 ];

@@ -1,10 +1,12 @@
 //! The tests that every lesson passes, and those of this one.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod claims;
 mod clocks;
 mod experiments;
 mod fuzz;
 mod jitter;
+mod no_charge;
 mod practice;
 mod why;
 

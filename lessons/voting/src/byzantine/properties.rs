@@ -6,6 +6,7 @@
 //!
 //! Each monitor keeps its own `Battles`, and judges a battle whenever a lieutenant decides. With at most m faulty
 //! generals, it applies `Battle::divided` (IC1) or `Battle::disobeyed` (IC2). With more, nothing is guaranteed.
+//! Nor is anything guaranteed if the commander's next order cuts a battle short for some loyal lieutenants.
 
 mod released;
 
@@ -13,8 +14,8 @@ use super::super::{HONEST, Mode, Record, World, lies};
 use super::{all_decided, decided, words};
 use crate::protocol::Voting;
 use crate::protocol::byzantine::{Byzantine, Note, Order};
-use engine::checks::Watch;
-use engine::i18n::{Lang, Text, say};
+use engine::checks::{Watch, sometimes};
+use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Power, Slot, Target, What};
 use kit::session::Traffic;
 use kit::{add_once, bilingual, join_with, progress_monitor, stateful_monitor};
@@ -24,11 +25,10 @@ const BATTLES_MAX: usize = 8;
 
 /// The properties of this mode, in their initial state.
 ///
-/// `unless` hits when too many nodes are faulty for a guarantee to apply, and `regardless` when the promise is broken,
-/// whatever the reason. `with_goal` keeps the monitor of an earlier release for tasks, so that no mark changes.
+/// `unless` hits when too many nodes are faulty for a guarantee to apply, or battles overlap. `regardless` hits when
+/// the promise is broken, whatever the reason. `with_goal` keeps the monitor of an earlier release for tasks, so that
+/// no mark changes.
 pub fn properties() -> Vec<Watch<Voting>> {
-    let too_many_faulty =
-        || stateful_monitor(|battles: &mut Battles, world, records| battles.too_many_faulty(world, records));
     vec![
         Watch::always(
             "ic1",
@@ -40,9 +40,10 @@ pub fn properties() -> Vec<Watch<Voting>> {
             stateful_monitor(|battles: &mut Battles, world, records| battles.observe(Some(Battle::divided), world, records)),
         )
         .regardless(stateful_monitor(|battles: &mut Battles, world, records| {
-            battles.violation_despite_faults(Battle::divided, world, records)
+            let divided = battles.violation_despite_faults(Battle::divided, world, records);
+            divided.or_else(|| battles.watched.iter().find_map(|battle| battle.cut_short(world)))
         }))
-        .unless(too_many_faulty()),
+        .unless(stateful_monitor(Battles::assumption_broken)),
         Watch::always(
             "ic2",
             Text::new("IC2: the commander's order", "IC2：服从司令官"),
@@ -57,9 +58,11 @@ pub fn properties() -> Vec<Watch<Voting>> {
         )
         .with_goal(released::obeyed())
         .regardless(stateful_monitor(|battles: &mut Battles, world, records| {
-            battles.violation_despite_faults(Battle::disobeyed, world, records)
+            let disobeyed = battles.violation_despite_faults(Battle::disobeyed, world, records);
+            let mut loyally_ordered = battles.watched.iter().filter(|battle| battle.is_loyal(battle.commander));
+            disobeyed.or_else(|| loyally_ordered.find_map(|battle| battle.cut_short(world)))
         }))
-        .unless(too_many_faulty()),
+        .unless(stateful_monitor(Battles::assumption_broken)),
         Watch::sometimes(
             "despite-traitor",
             Text::new("Agreement despite a traitor", "有叛徒仍一致"),
@@ -80,8 +83,29 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 all_decided(world, records)
                     .then(|| Text::new("all loyal lieutenants decided", "所有忠诚的副官都已决定"))
             }),
-        ),
+        )
+        .unless(sometimes(number_reused)),
     ]
+}
+
+/// The number of the latest battle of this commander that a lieutenant knows, or zero.
+fn latest_known(world: &World, lieutenant: NodeId, commander: NodeId) -> u64 {
+    let battle = Byzantine::node(world, lieutenant).and_then(|node| node.battles.get(&commander));
+    battle.map_or(0, |battle| battle.number)
+}
+
+/// Hits when a commander gives a battle a number that a lieutenant has already reached.
+fn number_reused(world: &World, records: &[Record]) -> Option<Text> {
+    let (commander, number) = Byzantine::notes(records).find_map(|(id, note)| match note {
+        Note::Commanded { battle, .. } => Some((id, *battle)),
+        _ => None,
+    })?;
+    world.ids().any(|id| latest_known(world, id, commander) >= number).then(|| {
+        text!(
+            "the disk of G{commander} lost data, and a lieutenant takes his new order for an old one.",
+            "G{commander} 的磁盘丢失了数据，有副官把他的新命令当成了旧的。"
+        )
+    })
 }
 
 /// Reports a step in which an order is given or served. It counts as served when all loyal lieutenants have decided.
@@ -194,6 +218,17 @@ impl Battles {
         self.observe(None, world, records)
     }
 
+    /// Observes a step, and hits if too many generals are faulty, or if a new order has cut a battle short.
+    fn assumption_broken(&mut self, world: &World, records: &[Record]) -> Option<Text> {
+        self.too_many_faulty(world, records).or_else(|| {
+            let commander = self.watched.iter().find(|battle| battle.cut_short(world).is_some())?.commander;
+            Some(text!(
+                "G{commander} gave a new order before all loyal lieutenants had decided on the last one.",
+                "忠诚的副官还没有全部对上一道命令作出决定，G{commander} 就下了新的命令。"
+            ))
+        })
+    }
+
     /// Applies `check` as a learner would: only the traitors count as disloyal, and there is no limit on faults.
     fn violation_despite_faults(
         &mut self,
@@ -296,6 +331,21 @@ impl Battle {
     fn loyal(&self) -> impl Iterator<Item = (NodeId, Order)> {
         let decided = self.decided.iter().copied();
         decided.filter(|(id, _)| self.is_loyal(*id))
+    }
+
+    /// Describes a loyal lieutenant who has decided, and another who has gone on to a later battle without deciding.
+    fn cut_short(&self, world: &World) -> Option<Text> {
+        let (first, order) = self.loyal().next()?;
+        let is_undecided = |id: &NodeId| self.is_loyal(*id) && self.decided.iter().all(|(other, _)| other != id);
+        let id = world.ids().filter(is_undecided).find(|id| latest_known(world, *id, self.commander) > self.number)?;
+        Some(bilingual(|lang| {
+            let order = words::order(order, lang);
+            say!(
+                lang,
+                "G{first} decides to {order}, but G{id} never decides that battle.",
+                "G{first} 决定{order}，G{id} 却始终没有对这一仗作出决定。"
+            )
+        }))
     }
 
     /// Describes two loyal lieutenants who decide differently, if there are any.

@@ -9,8 +9,8 @@ use super::super::{Mode, Record, VotingLesson, World};
 use super::used;
 use crate::properties::Reuse;
 use crate::protocol::Voting;
-use crate::protocol::majority::{Input, Majority, Message, Note, Output, square};
-use engine::checks::Watch;
+use crate::protocol::majority::{Input, Majority, Message, Node, Note, Output, square};
+use engine::checks::{Watch, sometimes};
 use engine::i18n::{Text, say};
 use engine::sim::{NodeId, What};
 use kit::session::Picture;
@@ -18,20 +18,20 @@ use kit::{add_once, bilingual, event_monitor, join_with, progress_monitor, state
 
 /// The properties of this mode, in their initial state.
 ///
-/// `unless` hits when too many nodes are faulty for a guarantee to apply, and `regardless` when the promise is broken,
-/// whatever the reason. `with_goal` keeps the monitor of an earlier release for tasks, so that no mark changes.
+/// `unless` hits when too many nodes are faulty for a guarantee to apply, or the client has lost data. `regardless`
+/// hits when the promise is broken, whatever the reason. `with_goal` keeps the monitor of an earlier release for tasks,
+/// so that no mark changes.
 #[rustfmt::skip]
 pub fn properties() -> Vec<Watch<Voting>> {
     vec![
         Watch::always("right-output", Text::new("Right output", "输出正确"), Text::new(
             "While fewer than half of the modules and of the voters are wrong, no wrong value is used.",
             "只要出错的模块和表决器都不到半数，就不会采用错误的值。",
-        ), stateful_monitor(|round, world, records| wrong_output(round, world, records, Faulty::Minority, Reuse::Noticed)))
+        ), stateful_monitor(wrong_despite_majority))
         .with_goal(released::right_output())
-        .unless(stateful_monitor(|round, world, records| wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)))
-        .regardless(stateful_monitor(|round, world, records| {
-            wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)
-                .map(|_| Text::new("A wrong value was used.", "使用了错误的值。"))
+        .unless(stateful_monitor(assumption_broken))
+        .regardless(event_monitor::<Voting>(Text::new("A wrong value was used.", "使用了错误的值。"), |_, records| {
+            Majority::noted(records, |note| matches!(note, Note::Used { output: Output::Value(_), right: false, .. }))
         })),
         Watch::sometimes("outvoted", Text::new("A wrong module is outvoted", "错误模块被多数压过"), Text::new(
             "A module is wrong on an input, yet the output is right.",
@@ -46,8 +46,45 @@ pub fn properties() -> Vec<Watch<Voting>> {
         Watch::eventually("output-again", Text::new("Progress", "取得进展"), Text::new(
             "When all faults have been repaired and the client sends an input, it gets an output again.",
             "所有故障都恢复之后，只要客户端请求，就会再次得到输出。",
-        ), progress_monitor(|_, records| used(records).map(|_| Text::new("an output is used", "得到了输出")))),
+        ), progress_monitor(|_, records| used(records).map(|_| Text::new("an output is used", "得到了输出"))))
+        .unless(sometimes(number_reused)),
     ]
+}
+
+/// Hits when a wrong value is used although every assumption holds. Only the client writes to a disk in this mode, so
+/// any loss of data is the client's.
+fn wrong_despite_majority(round: &mut Round, world: &World, records: &[Record]) -> Option<Text> {
+    if world.last_data_loss().is_some() {
+        return None;
+    }
+    wrong_output(round, world, records, Faulty::Minority, Reuse::Noticed)
+}
+
+/// Hits when the client has lost data, or uses a wrong value because most modules or most voters were wrong.
+fn assumption_broken(round: &mut Round, world: &World, records: &[Record]) -> Option<Text> {
+    if world.last_data_loss().is_some() {
+        return Some(Text::new(
+            "the client's disk lost data, so two inputs can have the same number.",
+            "客户端的磁盘丢失了数据，两个输入可能用同一个编号。",
+        ));
+    }
+    wrong_output(round, world, records, Faulty::Majority, Reuse::Noticed)
+}
+
+/// Hits when the client gives an input a number that a voter has already reached.
+fn number_reused(world: &World, records: &[Record]) -> Option<Text> {
+    world.last_data_loss()?;
+    let number = records.iter().find_map(|record| match record.what {
+        What::Invoked { op, .. } => Some(op),
+        _ => None,
+    })?;
+    let has_reached = |id| matches!(Majority::node(world, id), Some(Node::Voter(voter)) if voter.round >= number);
+    Majority::of(world)?.voter_ids().any(has_reached).then(|| {
+        Text::new(
+            "the client's disk lost data, and a voter takes its new input for an old one.",
+            "客户端的磁盘丢失了数据，表决器把它的新输入当成了旧的。",
+        )
+    })
 }
 
 /// The faults that occurred on one input.

@@ -33,7 +33,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
         Watch::always("fresh-read", Text::new("Fresh read", "读到最新值"), Text::new(
             "A read returns the latest version that had passed when it began, or a newer one.",
             "读取返回它开始时已通过的最新版本，或者比它还新的版本。",
-        ), stateful_monitor(|state, world, records| stale_read(state, world, records, Reuse::Noticed)))
+        ), stateful_monitor(any_stale_read))
         .with_goal(released::fresh_read()),
         Watch::sometimes("update-passes", Text::new("An update passes", "更新通过"), Text::new(
             "An update gets enough votes.",
@@ -153,6 +153,16 @@ fn lost_update(
         asked.forget_reused(records);
     }
     lost
+}
+
+/// Like [`stale_read`], but it also sees a queued read miss the update before it. That read begins in the step in which
+/// the update passes, and its record comes first.
+fn any_stale_read(state: &mut (Version, OpenRequests<Version>), world: &World, records: &[Record]) -> Option<Text> {
+    let (last, _) = state;
+    for (version, _) in versions(records) {
+        *last = (*last).max(version);
+    }
+    stale_read(state, world, records, Reuse::Noticed)
 }
 
 /// Hits when a read misses a version that passed before it began. `last` is the newest version that has passed, and

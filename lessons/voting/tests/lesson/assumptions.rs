@@ -46,6 +46,37 @@ fn more_than_m_faulty_generals_end_the_claims_of_agreement() {
 }
 
 #[test]
+fn without_overlap_a_queued_read_is_seen_to_miss_the_update_before_it() {
+    let settings = given!["mode" = "quorum", "nodes" = 3, "r" = 1, "w" = 2];
+    let script = "0s latency all fixed 20ms; 0s request C1 add 5; 0s request C1 read; \
+                  35ms cut C1>S1; 70ms heal all; 81ms drop 11; 1s end";
+    assert!(testkit::played::<This>(settings, 1, script).failed().contains(&"fresh-read"));
+}
+
+#[test]
+fn a_wiped_client_ends_the_claim_of_a_right_output() {
+    let script =
+        |start| format!("0s request C compute 7\n50ms crash C\n50ms {start} C\n50ms request C compute 3\n200ms end");
+    assert_eq!(unclaimed(&[], &script("wipe")), ["right-output"]);
+    assert!(unclaimed(&[], &script("restart")).is_empty());
+}
+
+#[test]
+fn a_number_that_is_used_again_ends_the_claim_of_progress() {
+    let script = "0s request C compute 7\n1s crash C\n1s wipe C\n2s request C compute 3\n3s end";
+    assert_eq!(unclaimed(&[], script), ["right-output", "output-again"]);
+    let script = "0s request G1 attack\n1s crash G1\n1s wipe G1\n2s request G1 retreat\n3s end";
+    assert_eq!(unclaimed(given!["mode" = "byzantine"], script), ["decide-again"]);
+}
+
+#[test]
+fn an_order_that_cuts_a_battle_short_ends_the_claims_of_agreement() {
+    let script = |ms| format!("0s request G1 attack\n{ms}ms request G1 retreat\n1s end");
+    assert_eq!(unclaimed(given!["mode" = "byzantine"], &script(15)), ["ic1", "ic2"]);
+    assert!(unclaimed(given!["mode" = "byzantine"], &script(100)).is_empty());
+}
+
+#[test]
 fn random_plans_crash_the_clients_of_a_quorum() {
     let params = params(given!["mode" = "quorum"]);
     let setting = random::Setting {

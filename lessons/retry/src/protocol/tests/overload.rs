@@ -10,8 +10,8 @@ fn workers_take_calls_in_order_and_the_queue_has_a_bound() {
     let ran = ran(retry, &acts, 100);
     let reply_times: Vec<u64> = ran.replies().iter().map(|(at, _)| *at).collect();
     assert_eq!(reply_times, [10, 10, 30, 50, 70]);
-    let refused = Reply::Failed { why: Why::Attempts, unknown: false };
-    assert_eq!(ran.replies()[0].1, refused, "it is certain: nothing was charged");
+    let refused = Reply::Failed { why: Why::Attempts, unknown: true };
+    assert_eq!(ran.replies()[0].1, refused, "the client cannot rule out a second copy of its call");
     assert_eq!((ran.service().shed, ran.charges()), (2, 3));
 }
 
@@ -48,7 +48,7 @@ fn a_retry_after_beyond_the_deadline_ends_the_request_at_once() {
     let retry = Retry { queue_max: 0, workers: 1, retry_after: RetryAfterForm::Seconds(10), ..plain() };
     let ran = ran(retry, &[request_at(0, PAY), request_at(0, PAY)], 6_000);
     let why = Why::Deadline;
-    let failure = Reply::Failed { why, unknown: false };
+    let failure = Reply::Failed { why, unknown: true };
     assert_eq!(ran.replies()[0], (10, failure));
 }
 
