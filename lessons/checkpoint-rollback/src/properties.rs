@@ -141,7 +141,8 @@ fn properties() -> Vec<Watch<Bank>> {
             "除了从崩溃到恢复结束的这段时间，余额与在途金额之和都等于初始总额。",
         ), stateful_monitor(claims::conserved)),
         Watch::sometimes("domino", Text::new("The domino effect", "多米诺效应"), Text::new(
-            "A process discards two or more checkpoints.", "某个进程丢弃了至少两个检查点。",
+            "A process discards two or more checkpoints. That can also happen without a chain of orphans.",
+            "某个进程丢弃了至少两个检查点。即使没有连锁的孤儿消息，也可能如此。",
         ), stateful_monitor(claims::domino)),
         Watch::sometimes("to-the-start", Text::new("Back to the start", "回到起点"), Text::new(
             "Every process has checkpoints, but must discard them all.", "每个进程都有检查点，却必须全部丢弃。",

@@ -20,9 +20,9 @@ impl Claims for This {
     const SERVICES: &'static [Service<Dns>] = &[Service::new("comes-over")
         .only(|ask: &Ask| *ask == Ask::Get(Name::Www))
         .failing_with(|outcome: &Outcome| !matches!(outcome, Outcome::Served(_)))];
-    // Of what the properties check, only the zone's serial depends on a disk, and its monitor reports one that goes
-    // back.
-    const ASSUMES_DURABLE_DISKS: bool = false;
+    // A wiped name server can go back to an older serial.
+    const TOLERATE_WIPES: &'static [&'static str] =
+        &["ttl-kept", "never-empty", "newest-verdict", "stale-last", "negative-bounded"];
     const PROMISES: &'static [Promise] = &[Promise::new(
         "ttl-kept",
         "A cached address expires when the resolver's clock says its time is up.",

@@ -115,6 +115,30 @@ fn an_empty_disk_does_not_excuse_an_older_serial() {
 }
 
 #[test]
+fn only_the_serials_assume_that_disks_keep_their_data() {
+    let script = "1s request N1 point B; 3s crash N1; 3s wipe N1; 60s end";
+    let properties = testkit::played::<This>(&[], 1, script).run.properties();
+    let serials = properties.iter().find(|it| it.id == "same-serial-same-zone").unwrap();
+    assert!(matches!(&serials.verdict, Verdict::Violated(_, why) if why.en.contains("broke an assumption")));
+    assert!(!properties.iter().any(|it| matches!(it.verdict, Verdict::Unclaimed(..))));
+}
+
+#[test]
+fn a_late_serial_renews_a_copy_as_the_lesson_admits() {
+    let settings = given!["mode" = "zone", "ask_every_s" = 0];
+    let acts = "15150ms hold 1; 16s cut N2>N1; 17s request N1 point B; 18s crash N1";
+    check(settings, &format!("{acts}; 101s end"), "N2", "copy expired #1");
+    check(settings, &format!("{acts}; 100s deliver 1; 101s end"), "N2", "A #1");
+}
+
+#[test]
+fn a_late_verdict_gives_a_dead_checker_its_vote_back_for_a_while() {
+    let acts = "1s crash A; 15350ms hold 53; 15350ms crash H1; 150s deliver 53";
+    check(&[], &format!("{acts}; 151s end"), "N1", "A #3");
+    check(&[], &format!("{acts}; 190s end"), "N1", "B #4");
+}
+
+#[test]
 fn random_plans_crash_every_user() {
     let params = Params::defaults(This::PARAMS);
     let inputs = testkit::usual_faults::<This>(&[], &[]);

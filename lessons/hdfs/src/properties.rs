@@ -14,7 +14,7 @@ use super::cluster::{
     suffice,
 };
 use super::setup::BROKEN;
-use crate::protocol::{FILES_MAX, File, Hdfs, Message, Node, Nodes, Note, Order, Reply, Timer};
+use crate::protocol::{FILES_MAX, File, Hdfs, Message, Node, Nodes, Note, Order, Reply, State, Timer};
 use core::hash::{Hash, Hasher};
 use engine::checks::{Monitor, Signal, Watch, sometimes};
 use engine::explore::Planned;
@@ -37,16 +37,10 @@ fn hits_on(violation: fn(&Cluster, &Records) -> Option<Text>) -> impl Monitor<Hd
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
-    const TOLERATE_WIPES: &'static [&'static str] = &[
-        "never-delete-last",
-        "reads-true",
-        "acked-kept",
-        "one-a-node",
-        "spread",
-        "no-needless-copy",
-        "fair-blame",
-        "replies-only",
-    ];
+    // A wiped data node's replicas count until it reports, and a recovery believes whatever length it has. A wiped name
+    // node reuses the names of files. So the properties on deletions, recoveries and copies need the disks.
+    const TOLERATE_WIPES: &'static [&'static str] =
+        &["reads-true", "one-a-node", "spread", "fair-blame", "replies-only"];
     const PROMISES: &'static [Promise] =
         &[Promise::new("reads-true", "A read never returns only part of a file.", "读取不会只返回文件的一部分。")];
     const REQUEST_BYTES: usize = 0;
@@ -275,8 +269,24 @@ fn cannot_heal(journal: &mut Journal, world: &Cluster, records: &Records) -> Opt
         return Some(text!("no running node has a replica of file {name}.", "运行中的节点都没有文件 {name} 的副本。"));
     }
     let running = Nodes(world.protocol().data_nodes().0 & !down_nodes(world).0);
-    let name = letter(find_block(world, &|block, file| file.len.is_some() && !suffice(world, block, running))?);
-    Some(text!("too few nodes or racks are left for file {name}.", "剩余的节点或机架不足以存放文件 {name}。"))
+    let short_of = |others: Nodes| {
+        let candidates = |block| Nodes(others.0 | available(world, block).0);
+        find_block(world, &|block, file| file.len.is_some() && !suffice(world, block, candidates(block))).map(letter)
+    };
+    if let Some(name) = short_of(running) {
+        return Some(text!(
+            "too few nodes or racks are left for file {name}.",
+            "剩余的节点或机架不足以存放文件 {name}。"
+        ));
+    }
+    let name = short_of(running.only(&|id| has_room(world, id)))?;
+    Some(text!("too few nodes have room for file {name}.", "还有空间的节点不足以存放文件 {name}。"))
+}
+
+/// Whether a data node may take one more replica.
+fn has_room(world: &Cluster, id: NodeId) -> bool {
+    let replicas = world.slots()[id.index()].disk.replicas.iter();
+    replicas.filter(|replica| replica.state != State::Absent).count() < usize::from(world.protocol().capacity)
 }
 
 /// A closed file without a running holder.

@@ -12,9 +12,9 @@ mod tests;
 mod users;
 
 use super::BalancingLesson as This;
-use super::parts::{Site, Step};
+use super::parts::{Site, Step, balancer};
 use super::setup::{BROKEN, has_checks};
-use crate::protocol::{Balancing, Note};
+use crate::protocol::{Balancing, Check, Note};
 use engine::checks::{Monitor, Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::sim::World;
@@ -81,6 +81,14 @@ fn no_panic(world: &Site, _: &Step) -> Option<Text> {
     (world.protocol().panic_pct == 0).then(|| Text::new("the panic threshold is zero.", "恐慌阈值为零。"))
 }
 
+/// Only probes can mark a server up again.
+fn no_probes(world: &Site, _: &Step) -> Option<Text> {
+    let balancer = balancer(world).filter(|it| it.settings.check == Check::Off)?;
+    (balancer.count(|it| !it.up) > 0).then(|| {
+        Text::new("the probes were off while a server was marked down.", "有服务器处于下线状态，探测却已关闭。")
+    })
+}
+
 const QUEUE_MIN: u16 = 8;
 /// The timeout must allow for the work of this many requests, so that one at the end of a queue rarely times out.
 const TIMEOUT_MIN_REQUESTS: u64 = 15;
@@ -91,7 +99,10 @@ fn has_headroom(protocol: &Balancing) -> bool {
     let weights = heaviest + u64::from(protocol.servers) - 1;
     // The first server gets `heaviest / weights` of the requests. One arrives every `gap`, and takes `work`.
     let is_at_most_three_quarters_busy = 4 * protocol.work.0 * heaviest <= 3 * protocol.gap.0 * weights;
+    // Under least connections, each balancer fills the first server up to its weight before it uses an idle one.
+    let holds_its_weight = heaviest * u64::from(protocol.balancers) <= u64::from(protocol.queue);
     is_at_most_three_quarters_busy
+        && holds_its_weight
         && protocol.queue >= QUEUE_MIN
         && protocol.work.0 * TIMEOUT_MIN_REQUESTS <= protocol.timeout.0
 }
@@ -123,7 +134,7 @@ fn policy_properties(window: u32) -> Vec<Watch<Balancing>> {
         Watch::eventually("all-used", Text::new("Healthy servers are used", "健康的服务器得到使用"), Text::new(
             "After the last fault, every running server is marked up, and each usable server of the highest current weight gets a request.",
             "最后一次故障之后，运行中的服务器全部上线，当前权重最高的每台可用服务器都得到请求。",
-        ), users::AllUsed::default()).while_true(users::are_in_use),
+        ), users::AllUsed::default()).while_true(users::are_in_use).unless(breach(no_probes)),
     ]
 }
 

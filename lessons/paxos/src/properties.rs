@@ -125,8 +125,9 @@ pub fn properties(mode: Mode) -> Vec<Watch<Paxos>> {
             "progress",
             Text::new("Progress", "取得进展"),
             Text::new(
-                "When all faults have been repaired, requests are answered again.",
-                "所有故障都恢复之后，请求又会得到答复。",
+                "When all faults have been repaired, requests are answered again. This assumes that the timeouts are \
+                 longer than a round trip.",
+                "所有故障都恢复之后，请求又会得到答复。前提是各项超时都长于一次往返。",
             ),
             progress_monitor(answered),
         ),

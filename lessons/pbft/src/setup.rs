@@ -99,8 +99,8 @@ static PARAMS: [Param; 9] = [
     param!("votes", flag, default: 1,
         label: ("Replicas vote", "副本投票"),
         help: (
-            "Without votes, a replica executes whatever the primary proposes. One liar can then break the agreement.",
-            "不投票时，主节点提议什么，副本就执行什么。这样一个说谎者就能破坏一致。",
+            "Without votes, a replica executes whatever is proposed. One liar or a partition can then break agreement.",
+            "不投票时，主节点提议什么，副本就执行什么。这样一个说谎者或一次网络分区就能破坏一致。",
         )),
     param!("all", flag, default: 0,
         label: ("Wait for all replicas", "等待所有副本"),

@@ -15,6 +15,7 @@ use crate::protocol::{Note, Store, Wait};
 use claims::{ALL_ANSWERED, ONLY_REPLICATED, drifts_too_far, lost_regardless, on_no_disk, too_much_lost, views_lost};
 pub use claims::{Kept, lost};
 use claims::{confirmed_lost, failed_over, log_is_gone, prefix, stale_read, succession, two_histories};
+use claims::{numbers_lost, stale_read_after_full_waits, wait_cut_short};
 use engine::checks::linearizable::{Judged, judged_register};
 use engine::checks::{Watch, sometimes};
 use engine::explore::Planned;
@@ -109,8 +110,9 @@ pub fn properties() -> Vec<Watch<Store>> {
         Watch::always("fresh-read", Text::new("Local reads are fresh", "本地读取不过时"), Text::new(
             "A read under a lease includes every answered write, if all clocks run between half and double speed.",
             "只要所有时钟的速率都在正常值的一半到两倍之间，凭租约的读取就包含所有已答复的写入。",
-        ), stateful_monitor(stale_read))
-            .unless(sometimes(|world, step| views_lost(world, step).or_else(|| drifts_too_far(world, step)))),
+        ), stateful_monitor(stale_read_after_full_waits))
+            .unless(sometimes(leases_unsafe))
+            .regardless(stateful_monitor(stale_read)),
         Watch::always("prefix", Text::new("Backups follow", "备份与上游一致"), Text::new(
             "The log of a backup is a beginning of the log that it is copied from.",
             "备份的日志总是其上游日志的开头部分。",
@@ -132,6 +134,12 @@ pub fn properties() -> Vec<Watch<Store>> {
             "所有故障都恢复之后，只要有客户端请求，就会得到答复。",
         ), progress_monitor(|_, records| find_server_note(records, answered))).unless(sometimes(log_is_gone)),
     ]
+}
+
+/// How a step breaks an assumption of reads under a lease.
+fn leases_unsafe(world: &World<Store>, step: &[Record<Store>]) -> Option<Text> {
+    let loss = views_lost(world, step).or_else(|| numbers_lost(world, step));
+    loss.or_else(|| drifts_too_far(world, step)).or_else(|| wait_cut_short(step))
 }
 
 fn fenced(node: NodeId, note: &Note) -> Option<Text> {

@@ -377,6 +377,15 @@ pub fn carries((timing, arrivals): &mut (Timing, PerModule<Micros>), world: &Pla
     })
 }
 
+/// Like [`carries`], but counts the job of a side drill as load too. It comes with a timer, not with a message.
+pub fn carries_with_drills(memory: &mut (Timing, PerModule<Micros>), world: &Plant, step: &Step) -> Option<Text> {
+    if let What::Fired { node, timer: Timer::SideStart, .. } = step.first()?.what {
+        let (_, arrivals) = &mut *memory;
+        arrivals[node.index()] = Some(world.now());
+    }
+    carries(memory, world, step)
+}
+
 /// The modules that have run since the last fault, one bit each.
 #[derive(Clone, Hash, Default)]
 pub struct AllBack(u8);

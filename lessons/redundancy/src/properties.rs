@@ -5,10 +5,12 @@
 //! shares the power of one *room*. `Poison` triggers a version's bug, and `Trip` cuts a room's power. A plant is
 //! *spread* if it survives the loss of any one version or room.
 
+mod released;
+
 use super::RedundancyLesson as This;
 use super::monitors::{
-    AllBack, all_at_once, capacity_lost, carries, disturbance, one_active, outage_unbounded, promoted, ready_proved,
-    true_count,
+    AllBack, all_at_once, capacity_lost, carries_with_drills, disturbance, one_active, outage_unbounded, promoted,
+    ready_proved, true_count,
 };
 use super::parts::{Plant, Step};
 use super::setup::BROKEN;
@@ -150,9 +152,9 @@ fn standby_properties() -> [Watch<Redundancy>; 7] {
             "显示为就绪的模块，在最近 n 个演练间隔加五秒之内完成过任务。",
         ), stateful_monitor(ready_proved)),
         Watch::always("carries", Text::new("The spare carries the load", "备机能承担负载"), Text::new(
-            "With accurate clocks, fast, reliable links and no paused module, the active module refuses no job while the load is within the rated capacity.",
-            "时钟和链路正常且没有模块暂停时，只要负载不超过额定容量，主用模块就不会拒绝任务。",
-        ), stateful_monitor(carries)).unless(sometimes(capacity_lost)),
+            "With accurate clocks, fast, reliable links and no paused module, the active module refuses a job only if it follows the previous one within the time that a job takes at the rated capacity.",
+            "时钟和链路正常且没有模块暂停时，只有任务与上一个任务的间隔不超过额定容量下处理一个任务的时间，主用模块才会拒绝它。",
+        ), stateful_monitor(carries_with_drills)).unless(sometimes(capacity_lost)).with_goal(released::carries()),
         occurs("took-over", Text::new("A takeover", "发生接管"),
             Text::new("A spare becomes active.", "备机成为主用模块。"), on_note!(Note::TookOver)),
         occurs("drilled", Text::new("A successful drill", "演练成功"),

@@ -151,6 +151,14 @@ fn a_time_bound_is_not_claimed_once_its_premise_is_broken() {
 }
 
 #[test]
+fn the_job_of_a_side_drill_counts_as_load() {
+    const FULL: &[Setting] = given![STANDBY; "nodes" = 2, "rate" = 5, "capacity" = 5];
+    let settings = given![FULL; "drill" = "side", "drill_s" = 20, "start" = "warm", "preempt" = "on"];
+    let found = unclaimed_and_violated(settings, "500ms crash M1; 14050ms restart M1; 25200ms end");
+    assert!(found.iter().all(Vec::is_empty), "{found:?}");
+}
+
+#[test]
 fn cures_without_a_fault_do_not_excuse_a_missing_takeover() {
     let settings = given![STANDBY; "variant" = "never-promotes"];
     let found = unclaimed_and_violated(settings, "1s crash M1; 3s heal all; 5s heal all; 7s end");

@@ -16,8 +16,7 @@ use kit::{Setting, ask, given};
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
-    const TOLERATE_WIPES: &'static [&'static str] =
-        &["kills-only-hung", "spares-starting", "restart-rate", "admission", "escalates", "scope", "order"];
+    const TOLERATE_WIPES: &'static [&'static str] = &["kills-only-hung", "escalates", "scope"];
     const PROMISES: &'static [Promise] = &[
         Promise::new(
             "kills-only-hung",

@@ -2,7 +2,7 @@
 
 use super::parts::{ROOT, S1, S2};
 use super::{SelfHealingLesson as This, view, words};
-use crate::protocol::{Backoff, Healing, Mode, Probing, Reconciling, Strategy, Tree, Variant};
+use crate::protocol::{Backoff, FIRST_EDITION, Healing, Mode, Probing, Reconciling, Strategy, Tree, Variant};
 use engine::i18n::Text;
 use engine::sim::{Micros, WorldConfig};
 use kit::session::{About, Lesson, Param, Params, Rows, Stage};
@@ -88,7 +88,7 @@ built! {
 }
 
 #[rustfmt::skip]
-pub static PARAMS: [Param; 23] = [
+pub static PARAMS: [Param; 24] = [
     param!("mode",
         among [
             "supervisor" => ("Supervisors", "监督树"),
@@ -170,6 +170,11 @@ pub static PARAMS: [Param; 23] = [
         label: ("Silence allowed", "失联宽限期"),
         help: ("The value used is at least three resync periods.", "实际取值至少为重新同步周期的三倍。")),
     param!("rule", built of RULES),
+    param!(edition,
+        help: (
+            "In edition 1, the kubelet overlooks an answer if its next probe is fired before the timeout.",
+            "在第 1 版中，如果下次探测在超时之前被触发，kubelet 会漏掉已收到的答复。",
+        )),
 ];
 
 pub fn mode(params: &Params) -> Mode {
@@ -228,6 +233,10 @@ impl Lesson for This {
     fn protocol(params: &Params) -> Healing {
         let chosen = params.of(&PARAMS);
         let (mode, resync) = (mode(params), chosen.ms("resync_ms"));
+        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
+        if params.is_first_edition(&PARAMS) {
+            variants = variants.and(FIRST_EDITION);
+        }
         Healing {
             mode,
             // In the tree, the workers are the nodes before S1.
@@ -245,7 +254,7 @@ impl Lesson for This {
                 force: chosen.is_on("force"),
                 grace: seconds(params, "grace_s").max(Micros(3 * resync.0)),
             },
-            variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
+            variants,
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
@@ -261,7 +270,7 @@ impl Lesson for This {
         const NEVER_GIVES_UP: i64 = 1;
         const STALE_WRITE: i64 = 5;
         let needed = match (key, value) {
-            ("mode" | "latency_ms", _) | ("variant" | "rule", NONE) => return true,
+            ("mode" | "latency_ms" | "edition", _) | ("variant" | "rule", NONE) => return true,
             ("rule", _) => return mode(params) != Mode::Supervisor,
             ("strategy" | "max_r" | "max_t_s" | "let_it_crash", _) | ("variant", NEVER_GIVES_UP) => Mode::Supervisor,
             ("resync_ms" | "force" | "grace_s", _) | ("variant", STALE_WRITE..) => Mode::Reconcile,

@@ -23,7 +23,8 @@ use litemap::LiteMap;
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
     const SERVICES: &'static [Service<Abd>] = &[Service::new("ends")];
-    const TOLERATE_WIPES: &'static [&'static str] = &["grows", "written"];
+    /// Not `written`: a client that has lost its disk can take a late answer about another register for its own.
+    const TOLERATE_WIPES: &'static [&'static str] = &["grows"];
     const PROMISES: &'static [Promise] = &[Promise::new(
         "order",
         "Once a value has been read, no later read returns an older one.",

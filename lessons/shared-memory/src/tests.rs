@@ -12,10 +12,10 @@ use engine::explore::drive;
 use engine::protocols::register::{Command, Reply};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, RecordId, What, World};
 use kit::register::FIRST_WRITE;
-use kit::session::{Claims, Lesson, Params};
+use kit::session::{Claims, Lesson, Params, Session};
 use kit::{ask, given, script, world};
 use litemap::LiteMap;
-use testkit::{failures, ids, measures, mistakes_differ, watched};
+use testkit::{failures, ids, measures, mistakes_differ, played, watched};
 
 /// The second series of "sm-inversion".
 const WITH_WRITE_BACK: usize = 1;
@@ -35,6 +35,22 @@ fn without_the_write_back_the_register_is_only_regular() {
 fn a_wiped_disk_loses_a_finished_write() {
     let script = "0s cut C1>S3\n0s request C1 put x 1\n100ms crash S1\n100ms crash S2\n100ms wipe S2\n200ms request C2 get x\n1s end";
     assert_eq!(failures::<This>(&[], 1, script), ["order", "regular", "history"]);
+}
+
+#[test]
+fn a_wiped_reader_can_return_another_registers_value_and_the_verdict_blames_its_disk() {
+    let verdict = |restart: &str| {
+        let script = format!(
+            "0s latency all fixed 10ms; 0s request C1 put x 7; 100ms request C2 get x; 115ms crash C2; \
+             115ms {restart} C2; 115ms request C2 get y; 300ms end"
+        );
+        let properties = played::<This>(given!["keys" = 2], 1, &script).run.properties();
+        properties.into_iter().find(|it| it.id == "written").unwrap().verdict
+    };
+    assert!(matches!(verdict("restart"), engine::checks::Verdict::Holding));
+    assert!(
+        matches!(verdict("wipe"), engine::checks::Verdict::Violated(_, why) if why.en.contains("broke an assumption"))
+    );
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The properties of tracing: every span identifies its trace and its cause, and measures what really happened.
 
 mod claims;
+mod released;
 #[cfg(test)]
 mod tests;
 
@@ -11,7 +12,8 @@ use super::setup::{BROKEN, has_clocks, is_sampled};
 use super::story::clocks::begins_early;
 use crate::protocol::{Ask, COLLECTOR, Message, Note, Request, Route, Tracing, USER};
 use claims::{
-    forgotten_call, late_beginning, nested, one_decision, one_trace, parent_known, sampled, true_durations, untimed,
+    forgotten_call, late_beginning, lost_decisions, nested, one_decision, one_remembered_decision, one_trace,
+    overloaded, parent_known, sampled, true_durations, untimed,
 };
 use engine::checks::{Watch, sometimes};
 use engine::i18n::Text;
@@ -109,9 +111,11 @@ pub fn properties(is_sampled: bool) -> Vec<Watch<Tracing>> {
 fn sampling_properties() -> Vec<Watch<Tracing>> {
     vec![
         Watch::always("one-decision", Text::new("A trace is kept or not", "调用链要么保留，要么不保留"), Text::new(
-            "Within 64 decisions, the collector never keeps one part of a trace and throws another away.",
-            "在 64 次决定之内，收集器不会保留一条调用链的一部分，却舍弃另一部分。",
-        ), stateful_monitor(one_decision)),
+            "Within 64 decisions, the collector never decides to keep one part of a trace and to throw another away.",
+            "在 64 次决定之内，收集器不会决定保留一条调用链的一部分，却又决定舍弃另一部分。",
+        ), stateful_monitor(one_remembered_decision)).unless(sometimes(lost_decisions))
+            .with_goal(released::one_decision())
+            .regardless(stateful_monitor(one_decision)),
         Watch::sometimes("error-unseen", Text::new("An error goes unseen", "错误没有留下记录"), Text::new(
             "A request of the user fails, and nobody has recorded it.",
             "用户的一个请求失败了，而没有谁记录它。",
@@ -126,9 +130,9 @@ fn sampling_properties() -> Vec<Watch<Tracing>> {
 fn full_recording_properties() -> Vec<Watch<Tracing>> {
     vec![
         Watch::eventually("whole", Text::new("Traces become whole", "调用链终会完整"), Text::new(
-            "After the last fault, the collector gets every span of an order.",
-            "最后一次故障之后，收集器会得到某个订单的全部跨度。",
-        ), progress_monitor(trace_completed)),
+            "After the last fault, the collector gets every span of an order, unless orders come too fast.",
+            "最后一次故障之后，只要订单来得不太快，收集器就会得到某个订单的全部跨度。",
+        ), progress_monitor(trace_completed)).unless(sometimes(overloaded)),
     ]
 }
 

@@ -22,7 +22,8 @@
 //!
 //! # What is decided here
 //! - The notes assume links that repeat a lost message. Here the members do that, with confirmations.
-//! - A member answers every question of the member before it, so that one post causes another.
+//! - A member answers every question of the member before it, so that one post causes another. If it crashes before it
+//!   has answered a question that it has shown, it never does.
 //! - The record of received posts is never pruned.
 //!
 //! [paper]: https://github.com/ept/dist-sys

@@ -105,6 +105,16 @@ fn a_sequencer_that_loses_its_disk_breaks_total_order() {
 }
 
 #[test]
+fn a_member_that_crashes_before_its_answer_never_gives_it() {
+    let chat_after = |fault: &str| {
+        let script = format!("0s request P1 ask; {fault}20s end");
+        chat(&played::<This>(given!["spread" = "relay", "answer_ms" = 1_000], 1, &script), 2)
+    };
+    assert_eq!(chat_after(""), [(1, 1), (2, 1)]);
+    assert_eq!(chat_after("500ms crash P2; 600ms restart P2; "), [(1, 1)]);
+}
+
+#[test]
 fn requests_are_read_as_they_are_written() {
     testkit::requests_read_back::<This>(&["ask", "post"], &["", "answer", "post 1"]);
 }

@@ -28,6 +28,8 @@
 //! - A write carries no data, and is not replicated. A server remembers only its last one, in memory. So it stamps a late
 //!   copy of an earlier write again, and the client ignores that answer. A write with data would need a record of its id.
 //! - A monotonic clock goes on through a restart, so its reading names a question for ever. A real one starts again.
+//! - The simulator rounds a clock down to a whole microsecond whenever its rate is set. Doing that very often can slow
+//!   the clock by more than the allowance. The properties look only at the rate, and report that as a violation.
 //!
 //! [RFC 5905]: https://www.rfc-editor.org/rfc/rfc5905#section-8
 //! [Spanner]: https://www.usenix.org/conference/osdi12/technical-sessions/presentation/corbett

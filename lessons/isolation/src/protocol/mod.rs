@@ -24,6 +24,8 @@
 //! - A deadlock is found at once, and the statement that closes the cycle fails. Only holders of locks block, never waiters.
 //! - There are no connections. A client numbers its transactions and statements, so it can repeat even a commit.
 //!   One that loses its disk uses old numbers again, and the database ignores it or takes its statements for repeats.
+//! - There is no `BEGIN`. If a script sends single statements, a program or the client's restart between them aborts
+//!   their transaction, and no reply says so. The next statement begins a new one, whose commit succeeds.
 //!
 //! [section]: https://www.postgresql.org/docs/15/mvcc.html
 

@@ -85,3 +85,15 @@ fn outcome(run: &Played<This>) -> String {
 fn every_scenario_gives_its_outcome() {
     assert_eq!(check_scenarios(include_str!("scenarios.txt"), outcome), 23);
 }
+
+#[test]
+fn a_program_or_a_restart_silently_aborts_the_single_statements_before_it() {
+    for (between, expected) in
+        [("300ms request C1 deposit y 10", "x=50 y=60 z=2"), ("300ms crash C1; 300ms restart C1", "x=50 y=50 z=2")]
+    {
+        let script = format!("0s request C1 put x 1; {between}; 1s request C1 put z 2; 1s request C1 commit; 2s end");
+        let run = played::<This>(&[], 1, &script);
+        assert!(run.replies().all(|(_, reply)| *reply == Answer::Ok), "{between}");
+        assert_eq!(balances(&run), expected);
+    }
+}

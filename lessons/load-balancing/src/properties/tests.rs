@@ -241,6 +241,21 @@ fn settings_that_void_a_claim_say_so() {
 }
 
 #[test]
+fn a_queue_must_hold_what_least_connections_sends_to_a_heavy_server() {
+    const MANY: &[Setting] = given!["nodes" = 20, "rate" = 14];
+    assert_eq!(unclaimed(given![MANY; "weight" = 10], &[]), ["errors-rare"]);
+    assert_eq!(unclaimed(given![MANY; "weight" = 8, "balancers" = 2], &[]), ["errors-rare"]);
+    assert!(unclaimed(given![MANY; "weight" = 8], &[]).is_empty());
+}
+
+#[test]
+fn without_probes_a_server_that_is_marked_down_need_not_return() {
+    let off = ask(B1, &Ask::Check(Check::Off));
+    let acts = [(1_000, crash(S3)), (9_000, off), (10_000, Input::node(S3, NodeFault::Restart))];
+    assert_eq!(unclaimed(&[], &acts), ["all-used"]);
+}
+
+#[test]
 fn a_second_or_missing_outcome_is_caught() {
     let (world, mut records) = run(&[], 1, &[], 5);
     let is_violated = |records: &[_]| users::one_outcome(&mut Default::default(), &world, records).is_some();

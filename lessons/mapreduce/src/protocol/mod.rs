@@ -22,8 +22,6 @@
 //! - A worker has one slot for a map and one for a reduce. Otherwise waiting reduces could block the map that they need.
 //! - Reduces start when all maps are done. A backup attempt starts after a fixed delay, not near the job's end.
 //! - A reduce whose "done" is lost is repeated. A ping also makes a reduce repeat its unanswered messages.
-//! - Answers to pings are not numbered. A late one can make the coordinator repeat a map whose output still exists, and a
-//!   late "done" can count a lost output until the next ping. Both cost time, and make no file wrong.
 //!
 //! [paper]: https://research.google.com/archive/mapreduce-osdi04.pdf
 

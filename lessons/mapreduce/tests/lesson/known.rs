@@ -79,3 +79,12 @@ fn the_job_is_not_said_to_end_behind_a_partition_or_without_its_files() {
         assert_eq!(started(&[], &format!("{faults}; 20s end")).failed(), ["ends"], "{faults}");
     }
 }
+
+#[test]
+fn a_late_done_of_a_dead_worker_counts_until_that_worker_has_failed_again() {
+    // Message 30 is W1's "done", and 33 its answer to a ping, which lists the output too.
+    let faults = "1060ms hold 30; 1060ms drop 33; 1060ms crash W1; 1900ms deliver 30";
+    let maps_done = |end: &str| job(&started(&[], &format!("{faults}; {end} end"))).maps_done();
+    assert_eq!(["2550ms", "2650ms"].map(maps_done), [3, 2]);
+    assert_eq!(started(&[], &format!("{faults}; 6s end")).failed(), [""; 0]);
+}

@@ -26,8 +26,8 @@
 //! - A fetch is answered at once, and every write reaches the disk at once. So a broker that restarts stays in the set.
 //! - The producer has one record under way, and keeps its counter when it restarts.
 //! - The watermark stands still while the set is too small.
-//! - A fetch names its sender's disk, whereas Kafka's names the broker's epoch. So a delayed fetch cannot bring a broker
-//!   that has lost its disk back into the set. Even so, nothing is claimed after such a loss.
+//! - A fetch names its sender's disk, whereas Kafka's names the broker's epoch. So a delayed fetch alone cannot bring a
+//!   broker that has lost its disk back into the set. Even so, no safety property is claimed after such a loss.
 //!
 //! [design]: https://kafka.apache.org/documentation/#design
 //! [section]: https://github.com/Vanlightly/kafka-tlaplus

@@ -3,5 +3,6 @@
 
 mod known;
 mod practice;
+mod wipes;
 
 testkit::lesson_tests!(lesson_message_log::ENTRY, lacks {});

@@ -12,7 +12,7 @@
 //! Messages may be lost, delayed, duplicated and reordered, but not forged. Machines may stop and
 //! start again, but what they wrote to disk is still there: an acceptor that forgets its promise or
 //! its vote can undo a choice. *Safety needs no clock.* Progress needs that in the end a single
-//! proposer tries undisturbed for long enough (section 2.4).
+//! proposer tries undisturbed for long enough (section 2.4), with timeouts longer than a round trip.
 //!
 //! A write must be whole or absent, and durable once the disk confirms it. A torn write is then safe,
 //! because the machine crashes before it answers. A disk that confirms a write and loses it is not.

@@ -3,6 +3,7 @@
 
 mod duel;
 mod fuzz;
+mod limits;
 mod logs;
 mod paper;
 mod plans;

@@ -72,6 +72,13 @@ fn no_result_is_claimed_behind_a_lasting_partition() {
 }
 
 #[test]
+fn without_votes_a_partition_alone_breaks_agreement() {
+    let script = format!("0s partition R1 | R2,R3,R4; {SENT}; 5s end");
+    assert_eq!(played::<This>(given!["votes" = "off"], 1, &script).failed(), ["agreement"]);
+    assert!(played::<This>(&[], 1, &script).failed().is_empty());
+}
+
+#[test]
 fn a_replica_that_is_honest_again_completes_a_quorum() {
     let run = played::<This>(&[], 1, &format!("0s lie R1 silent; 0s crash R4; {SENT}; 10s lie R1 honest; 20s end"));
     assert_eq!(run.replies().count(), 1);

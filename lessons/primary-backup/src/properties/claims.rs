@@ -5,11 +5,12 @@
 //! On a server's disk, `seen` is the newest view that it knows, and `sync` the number of the view whose log it holds,
 //! or 0 for none. The view service is the `keeper` node, and its `book` holds the current view.
 
-use crate::protocol::{Disk, Index, Note, Record, Store, ViewNumber};
+use crate::protocol::{Disk, Index, Note, Record, Store, Timer, ViewNumber};
 use crate::store::{book, disk, replica, server_notes, serving};
 use engine::i18n::{Text, text};
-use engine::protocols::register::Command;
-use engine::sim::{NodeId, Record as TraceRecord, World};
+use engine::protocols::register::{Command, Reply};
+use engine::protocols::served::{Asked, Timer as AnyTimer};
+use engine::sim::{Input, NodeId, Record as TraceRecord, What, World};
 use litemap::LiteMap;
 
 // The values of `KEEPS_ALL`: every answered record must survive, or only those that all backups have confirmed.
@@ -98,14 +99,15 @@ pub fn on_no_disk<const KEEPS_ALL: bool>(
 }
 
 /// Reports a lost record even after an assumption has failed: it is [`on_no_disk`], or a server answers without it.
-/// [`lost`] misses the latter once the view service has lost its data and numbers its views anew.
+/// [`lost`] misses the latter once the view service has lost its data and numbers its views anew. It never sees
+/// a write that is [`unwritten`].
 pub fn lost_regardless(
-    (kept, views_restarted): &mut (Kept, bool),
+    (kept, views_restarted, requests): &mut (Kept, bool, Requests),
     world: &World<Store>,
     records: &[TraceRecord<Store>],
 ) -> Option<Text> {
     *views_restarted |= views_lost(world, records).is_some();
-    let gone = on_no_disk::<ALL_ANSWERED>(kept, world, records);
+    let gone = on_no_disk::<ALL_ANSWERED>(kept, world, records).or_else(|| unwritten(requests, world, records));
     if gone.is_some() || !*views_restarted {
         return gone;
     }
@@ -119,7 +121,48 @@ pub fn lost_regardless(
     })
 }
 
-/// More is lost than the protocol tolerates: the views, or every copy of a record that is to be kept.
+/// The latest request of each client. They are noted only once some client has lost its request number.
+#[derive(Clone, Hash, Default)]
+pub struct Requests {
+    are_numbers_lost: bool,
+    latest: LiteMap<NodeId, Command>,
+}
+
+/// A client is told that its write is done, but no log has it: it was taken for an earlier request with that number.
+fn unwritten(requests: &mut Requests, world: &World<Store>, records: &[TraceRecord<Store>]) -> Option<Text> {
+    requests.are_numbers_lost |= numbers_lost(world, records).is_some();
+    if !requests.are_numbers_lost {
+        return None;
+    }
+    records.iter().find_map(|record| match record.what {
+        What::Invoked { node, request, .. } => {
+            requests.latest.insert(node, request);
+            None
+        }
+        What::Replied { node, op, reply: Some(Reply::Written | Reply::Swapped(true)) } => {
+            let asked = Asked { client: node, sequence: op, command: *requests.latest.get(&node)? };
+            let is_write = !matches!(asked.command, Command::Get { .. });
+            let mut logged = world.slots().iter().flat_map(|slot| &slot.disk.server.log);
+            (is_write && !logged.any(|entry| entry.asked == asked)).then(|| {
+                Text::new(
+                    "A client was told that its write is done, but no log has that write.",
+                    "客户端得知写入已完成，但任何日志里都没有这次写入。",
+                )
+            })
+        }
+        _ => None,
+    })
+}
+
+/// A client has lost the number of its last request, so its next requests pass for repeats.
+pub fn numbers_lost(world: &World<Store>, records: &[TraceRecord<Store>]) -> Option<Text> {
+    let loss = kit::data_loss(world, records)?;
+    (!world.protocol().is_server(loss.node))
+        .then(|| Text::new("a client lost the number of its last request.", "有客户端丢失了上一个请求的编号。"))
+}
+
+/// More is lost than the protocol tolerates: the views, or every copy of a record that is to be kept. If every answered
+/// write is to be kept, so is a client's request number.
 pub fn too_much_lost<const KEEPS_ALL: bool>(
     kept: &mut Kept,
     world: &World<Store>,
@@ -131,7 +174,7 @@ pub fn too_much_lost<const KEEPS_ALL: bool>(
             false => Text::new("every disk that had a write lost it.", "存有某次写入的所有磁盘都丢失了它。"),
         });
     }
-    views_lost(world, records)
+    views_lost(world, records).or_else(|| numbers_lost(world, records).filter(|_| KEEPS_ALL))
 }
 
 /// The view service has lost its decisions.
@@ -155,6 +198,27 @@ pub fn drifts_too_far(world: &World<Store>, _: &[TraceRecord<Store>]) -> Option<
             "有时钟的速率低于正常值的一半，或超过了两倍。",
         )
     })
+}
+
+/// Reports that the view service's wait for a server is ended by hand, which acts as a fast clock.
+pub fn wait_cut_short(records: &[TraceRecord<Store>]) -> Option<Text> {
+    let is_by_hand = kit::inputs(records).any(|input| matches!(input, Input::FireTimer(..)));
+    let ends_wait = |record: &TraceRecord<Store>| {
+        matches!(record.what, What::Fired { timer: AnyTimer::Server(Timer::Dead(_)), .. })
+    };
+    (is_by_hand && records.iter().any(ends_wait)).then(|| {
+        Text::new("the view service's wait for a server was ended by hand.", "视图服务对某台服务器的等待被手动结束。")
+    })
+}
+
+/// Reports a [`stale_read`], unless a wait has been cut short.
+pub fn stale_read_after_full_waits(
+    (kept, was_cut_short): &mut (Kept, bool),
+    world: &World<Store>,
+    records: &[TraceRecord<Store>],
+) -> Option<Text> {
+    *was_cut_short |= wait_cut_short(records).is_some();
+    if *was_cut_short { None } else { stale_read(kept, world, records) }
 }
 
 /// A read under a lease must include all acknowledged writes.

@@ -6,7 +6,7 @@
 //!
 //! # What it assumes
 //! Messages may be lost, delayed, duplicated and reordered, but not forged. Servers may stop and start again, even with an
-//! empty disk. The log node keeps its disk. *Safety needs no clock.*
+//! empty disk. The log node and the clients keep their disks. *Safety needs no clock.*
 //! There is one log node; when it is lost, the servers go on,
 //! but nobody takes over any more. A primary and a backup that cannot talk while the log node hears both are stuck.
 //!

@@ -18,7 +18,7 @@
 //!    its link, so a database outage kills no running process. Each failure in a row doubles the next pause.
 //! 4. *Plans* form a chain, because the store accepts only a successor of its current plan. A host records a plan's
 //!    version before it reports a stop, and never obeys an older plan. A replica moves only after that report, so it
-//!    never runs on two hosts.
+//!    never runs on two hosts. The exception is a host that counts as lost: its replicas move without a report.
 //!
 //! # What is decided here
 //! - A failed start counts as an exit. An OTP supervisor whose child fails during the first start gives up at once.
@@ -84,6 +84,10 @@ pub enum Variant {
 }
 
 together!(Variant);
+
+/// In edition 1, a round of probes that ends without its timeout loses its answers. This is a spare bit and not a
+/// [`Variant`], because released programs match that enum exhaustively.
+pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
 
 impl Variant {
     /// The variants that the page offers by name.
@@ -198,6 +202,10 @@ impl Protocol for Healing {
             Mode::Probes => self.balancer().0 + 1,
             Mode::Reconcile => CONTROLLERS[1].0 + 1,
         }
+    }
+
+    fn separates_slowness_from_drift(&self) -> bool {
+        !self.variants.contains(FIRST_EDITION)
     }
 
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {

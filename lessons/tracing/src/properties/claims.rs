@@ -7,10 +7,10 @@
 //! Their memory is bounded. So `forgotten_call` and `untimed` report no violation, but that a check is impossible.
 
 use super::super::words::{name, short, time};
-use crate::protocol::{Context, FRONT, Note, SAMPLED, Tracing};
+use crate::protocol::{COLLECTOR, Context, DATABASE, FRONT, Note, SAMPLED, SECOND, Tracing};
 use engine::i18n::{Text, text};
 use engine::sim::{Micros, NodeId, Record, What, World};
-use kit::{noted, notes};
+use kit::{data_loss, noted, notes};
 
 /// The number of calls remembered. A call that is forgotten before it arrives is not checked.
 const CALLS_MAX: usize = 64;
@@ -141,6 +141,40 @@ pub fn one_decision(
         "C keeps one part of trace {trace}, but throws the rest away.",
         "C 保留了调用链 {trace} 的一部分，却舍弃了其余部分。"
     ))
+}
+
+/// Like [`one_decision`], but forgets the earlier decisions when a collector's disk loses data.
+pub fn one_remembered_decision(
+    decisions: &mut Vec<(u128, bool)>,
+    world: &World<Tracing>,
+    records: &[Record<Tracing>],
+) -> Option<Text> {
+    let found = one_decision(decisions, world, records);
+    if lost_decisions(world, records).is_some() {
+        decisions.clear();
+    }
+    found
+}
+
+/// Hits when a collector's disk, which holds its decisions, loses data.
+pub fn lost_decisions(world: &World<Tracing>, records: &[Record<Tracing>]) -> Option<Text> {
+    let loss = data_loss(world, records).filter(|loss| matches!(loss.node, COLLECTOR | SECOND))?;
+    let who = name(loss.node);
+    Some(text!("the disk of {who} lost data.", "{who} 的磁盘丢失了数据。"))
+}
+
+/// Hits if automatic orders bring a service at least as much work as its threads can do, so its queue has no bound.
+pub fn overloaded(world: &World<Tracing>, _: &[Record<Tracing>]) -> Option<Text> {
+    let tracing = world.protocol();
+    if tracing.order_every == Micros::ZERO {
+        return None;
+    }
+    let available_us = tracing.order_every.0 * u64::from(tracing.threads);
+    // An order comes to the database twice.
+    let visits = |id: NodeId| -> u64 { if id == DATABASE { 2 } else { 1 } };
+    let is_overloaded = |id: &NodeId| visits(*id) * tracing.work[id.index()].0 >= available_us;
+    let who = name(tracing.service_ids().find(is_overloaded)?);
+    Some(text!("orders come too fast for {who}.", "订单来得太快，{who} 处理不过来。"))
 }
 
 /// Hits when a request's span begins in a step in which no message arrives, so the request has been waiting.

@@ -22,15 +22,18 @@
 //! 2. *Durations need one clock*: a span begins and ends at the same node, which measures it with its monotonic clock. What a
 //!    call takes at the caller and not at the callee is the way there and back.
 //! 3. *Nothing is left out*: a span begins when the request arrives, so it includes the time in the queue. What is in no
-//!    span was on the network.
+//!    span was on the network, or waited for a paused or slow node to receive it.
 //! 4. *One decision*: whether a trace is recorded is decided where it begins. One bit of the header tells all others.
 //!
 //! # What is decided here
 //! - A call is a span at the caller and another one at the callee. A job is handed over, and nobody waits for it.
 //! - Ended spans are sent once. What is lost with them leaves a hole in the trace.
-//! - A second copy of a request is recognised and dropped.
+//! - A service drops a second copy of a request, as long as it remembers the first.
 //! - Where only a share of the traces is recorded, the collector always waits for a while and then keeps each trace as a whole
-//!   or not at all. So it catches every error as soon as the first service records everything.
+//!   or not at all. If the first service records everything, the collector catches every error that reaches it during
+//!   that wait. It can miss a later one, such as a timeout.
+//! - The collector stores at most 150 spans, and deletes the oldest traces to make room. A late span of such a trace
+//!   can then be stored alone.
 //! - Each thread of a service works on one request at a time. Waiting for the answer to a call does not block the next request.
 //!
 //! The services are the nodes `0..5`; then come the collector, the user and an optional second collector.
@@ -229,7 +232,7 @@ pub struct Disk {
     pub records_all: bool,
     /// How often the user has asked for something.
     pub asked: u64,
-    /// The requests of the user that were answered.
+    /// The requests of the user that were answered while the user waited.
     pub answered: Count,
 }
 
@@ -306,7 +309,10 @@ impl Protocol for Tracing {
                 self.call_ended(service, *call, *ok, cx);
             }
             (Node::User(user), Message::Answer { call, ok }) => {
-                disk.answered.add(!ok);
+                // An answer can arrive twice, and must count once.
+                if user.wishes.iter().any(|wish| wish.call == *call) {
+                    disk.answered.add(!ok);
+                }
                 user.on_answer(*call, *ok, cx);
             }
             (Node::Collector, Message::Spans(spans)) => self.collect(disk, spans, cx),
