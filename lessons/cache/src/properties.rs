@@ -15,7 +15,7 @@ use engine::checks::{Kind, Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Record, What, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
 use kit::{PropertyRow, given, notes, property, settles, stateful_monitor};
 use litemap::LiteMap;
 
@@ -55,6 +55,10 @@ impl Claims for This {
         given!["apps" = 4, "database_deletes" = "on", "lifetime_ms" = 700],
         given!["apps" = 3, "lease_ms" = 500, "resend_ms" = 100, "wait_ms" = 20],
     ];
+
+    fn history_judge(_: &Params) -> Option<HistoryJudge<LookAside>> {
+        Some(HistoryJudge::new(read_below_a_write))
+    }
 
     fn properties(params: &Params) -> Vec<Watch<LookAside>> {
         let is_done = Text::new("No request is open.", "没有未完成的请求。");
@@ -111,6 +115,17 @@ fn missed_a_write(writes: &mut Writes, _: &World<LookAside>, step: Step) -> Opti
         }
         None
     })
+}
+
+/// Judges a history without the database's order of writes: while no data is lost, a higher price is a newer one.
+fn read_below_a_write(history: &[Record<LookAside>]) -> Option<Text> {
+    let written = |reply: Reply| match reply {
+        Reply::Raised(price) => Some(price),
+        Reply::Read(_) => None,
+    };
+    let mut floors = Floors::default();
+    let (app, read, required) = history.iter().find_map(|record| floors.record(record, written))?;
+    Some(stale_read_text(app, read, required))
 }
 
 fn stale_read_text(app: NodeId, read: u32, required: u32) -> Text {

@@ -16,7 +16,7 @@ use engine::explore::{Planned, random};
 use engine::i18n::Text;
 use engine::sim::{Random, Record, Writes};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
 use kit::{Setting, flight_scan, given, progress_monitor, stateful_monitor};
 
 // Rough rates for the limits on a run: how many items make one unit of work, or of weight in memory.
@@ -96,6 +96,10 @@ impl Claims for This {
         let reported: usize = keeper(world).map_or(0, |node| node.reports.iter().map(Vec::len).sum());
         let disks = world.slots().iter().map(|slot| disk_weight(&slot.disk));
         disks.sum::<usize>() + reported / STATES_PER_WEIGHT
+    }
+    /// Only the database waits with its answer until no rollback can undo it.
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Bank>> {
+        (Self::protocol(params).mode == Mode::Wal).then(HistoryJudge::linearizable::<Self>)
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Bank>>, limit: u64) -> Option<Judged> {
         Some(history::judge(records, limit))

@@ -1,6 +1,7 @@
 //! The properties: one for each consistency level and session guarantee, and two on liveness. A level also has the
 //! properties of the weaker levels. `with_goal` keeps the released form of a monitor for grading tasks.
 
+mod history;
 mod released;
 
 use crate::monitors::{
@@ -16,7 +17,7 @@ use engine::i18n::Text;
 use engine::protocols::register::Command;
 use engine::sim::{Record, RecordId, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
 use kit::{given, progress_monitor, stateful_note_monitor};
 
 /// The id, the name and the description of a property.
@@ -110,6 +111,19 @@ impl Claims for This {
         all.push(eventually(ANSWERED, Answered::default()).while_true(none_is_open));
         all.extend(lamps::properties());
         all
+    }
+    /// The two guarantees about writes concern the order at replicas, which answers do not show.
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Store>> {
+        let Store { level, guarantees, .. } = Self::protocol(params);
+        Some(match (level, guarantees) {
+            (Level::Linearizable, _) => HistoryJudge::linearizable::<Self>(),
+            (Level::Sequential, _) => HistoryJudge::new(history::not_sequential),
+            (Level::Causal, _) | (_, [true, true, true, true]) => HistoryJudge::new(history::not_causal),
+            (_, [true, true, ..]) => HistoryJudge::new(history::own_write_missed_or_read_went_back),
+            (_, [true, false, ..]) => HistoryJudge::new(history::own_write_missed),
+            (_, [false, true, ..]) => HistoryJudge::new(history::read_went_back),
+            (_, [false, false, ..]) => return None,
+        })
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Store>>, limit: u64) -> Option<Judged> {
         let asked = |request: &Request| Some(register_input(&command(*request)?));

@@ -8,6 +8,7 @@
 //! and `regardless` still reports whether the update is really gone. A wiped replica can also count a request again,
 //! which is treated in the same way.
 
+mod history;
 mod released;
 mod repeats;
 #[cfg(test)]
@@ -26,7 +27,7 @@ use engine::i18n::{Text, text};
 use engine::protocols::register::Key;
 use engine::sim::{Input, MessageId, Micros, NodeFault, NodeId, Random, What};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params};
 use kit::{Setting, flight_scan, given, inputs, noted, stateful_monitor, wiped};
 use repeats::{Repeats, counted_again};
 
@@ -46,6 +47,11 @@ impl Claims for This {
         given!["mode" = "op", "nodes" = 3, "write_every_ms" = 900],
     ];
 
+    /// Checksums reveal flipped bits, and no other lie.
+    fn is_unsafe_on_purpose(params: &Params) -> bool {
+        let counters = Self::protocol(params);
+        counters.lies > u16::from(counters.checksum)
+    }
     fn properties(params: &Params) -> Vec<Watch<Counters>> {
         let mut all = safety_properties();
         all.extend([
@@ -114,6 +120,10 @@ impl Claims for This {
                 + disk.outbox.amounts.len() / AMOUNTS_PER_ENTRY
         });
         WORK_PER_ENTRY * (sizes.sum::<usize>() as u64).saturating_sub(USUAL_ENTRIES) + flight_scan(world)
+    }
+
+    fn history_judge(_: &Params) -> Option<HistoryJudge<Counters>> {
+        Some(HistoryJudge::new(history::impossible_read).until(history::ends_promise))
     }
 
     fn linearizable(records: &mut dyn Iterator<Item = &Record>, limit: u64) -> Option<Judged> {

@@ -38,6 +38,10 @@ impl Claims for This {
     const PROMISES: &'static [Promise] =
         &[Promise::new("kept", "No confirmed order is lost.", "已确认的订单不会丢失。")];
 
+    /// With `strict`, the properties are demanded of designs that do not promise them.
+    fn is_unsafe_on_purpose(params: &Params) -> bool {
+        params.is_on(&PARAMS, "strict")
+    }
     fn properties(params: &Params) -> Vec<Watch<Shop>> {
         let (design, is_strict) = (Self::protocol(params).design, params.is_on(&PARAMS, "strict"));
         let mut all = vec![orders_kept(is_strict), charged_once(design.has_key || is_strict)];
@@ -266,12 +270,24 @@ fn shop_recovers() -> Watch<Shop> {
 }
 
 /// Hits while a confirmed order is unpaid. It keeps its own list of those confirmed, since the users may lose theirs.
-fn unpaid(confirmed: &mut Orders, world: &ShopWorld, records: Records) -> Option<Text> {
+/// They then give new orders the numbers of paid ones. `reused` holds such a number until it is charged again.
+fn unpaid((confirmed, reused): &mut (Orders, Orders), world: &ShopWorld, records: Records) -> Option<Text> {
+    if let Some(order) = placed_order(records)
+        && state::charged(world).contains(order)
+        && reused.insert(order)
+    {
+        confirmed.remove(order);
+    }
+    if let Some(order) = charged_order(records) {
+        reused.remove(order);
+    }
     if let Some(order) = confirmed_order(records) {
         confirmed.insert(order);
     }
+    let is_one_unpaid =
+        !confirmed.is_within(state::charged(world)) || reused.iter().any(|order| confirmed.contains(order));
     // `except_while` asks only whether this hits, so the text is empty.
-    (!confirmed.is_within(state::charged(world))).then(|| Text::new("", ""))
+    is_one_unpaid.then(|| Text::new("", ""))
 }
 
 fn every_order_paid() -> Watch<Shop> {

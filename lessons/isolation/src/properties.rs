@@ -3,6 +3,7 @@
 //! Each anomaly is checked twice: as a guarantee, at the levels that rule it out, and as an event that may happen, at
 //! every level. The lamps read the events.
 
+mod history;
 mod released;
 
 use crate::IsolationLesson as This;
@@ -17,7 +18,7 @@ use engine::checks::{Kind, Verdict, Watch, sometimes};
 use engine::i18n::{Lang, Text, text};
 use kit::scene::Lamp;
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
 use kit::{PropertyRow, given, property, settles, stateful_monitor};
 
 // The indexes of the lamps, and of the rows of `GUARANTEES` and `ANOMALIES`.
@@ -71,6 +72,11 @@ impl Claims for This {
         given!["level" = "read-committed", "clients" = 3],
         given!["level" = "serializable", "clients" = 3, "idle_ms" = 1000],
     ];
+
+    /// At read committed, deposits can vanish and an audit can see half a move, so its total proves nothing.
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Isolation>> {
+        (Self::protocol(params).level != Level::ReadCommitted).then(|| HistoryJudge::new(history::wrong_audit))
+    }
 
     fn properties(params: &Params) -> Vec<Watch<Isolation>> {
         let protocol = Self::protocol(params);

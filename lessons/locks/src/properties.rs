@@ -13,7 +13,7 @@ use engine::checks::{Monitor, Watch, sometimes};
 use engine::i18n::Text;
 use engine::sim::{Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
 use kit::{given, stateful_monitor};
 use monitors::{
     Freed, Served, exclusion, herd, lost_update, missing_update, out_of_turn, reissued_token, replaced_holder_refused,
@@ -28,7 +28,6 @@ impl Claims for This {
             .failing_with(|reply: &Reply| *reply == Reply::Failed),
         Service::of_stream("freed", monitors::turns),
     ];
-    const TOLERATE_WIPES: &'static [&'static str] = &["wakes-one"];
     const PROMISES: &'static [Promise] = &[
         Promise::new("no-lost-update", "No write wipes out another worker's addition.", "写入不会抹掉其他节点的更新。"),
         Promise::new(
@@ -65,6 +64,10 @@ impl Claims for This {
             _ => true,
         });
         all
+    }
+    /// Only the storage's fence protects the number, and it needs no clock.
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Locks>> {
+        (Self::protocol(params).fence != Fence::None).then(HistoryJudge::linearizable::<Self>)
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Locks>>, limit: u64) -> Option<Judged> {
         let to_input = |request: &Request| match request {

@@ -16,7 +16,7 @@ use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
 use engine::sim::{NodeId, Random, Record, What, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Params, Service};
 use kit::{find_in_notes, flight_scan, progress_monitor};
 
 impl Claims for PaxosLesson {
@@ -45,6 +45,12 @@ impl Claims for PaxosLesson {
 
     fn properties(params: &Params) -> Vec<Watch<Paxos>> {
         properties(mode(params))
+    }
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Paxos>> {
+        Some(match mode(params) {
+            Mode::Single => HistoryJudge::new(wrong_choice),
+            Mode::Multi => HistoryJudge::linearizable::<Self>(),
+        })
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Paxos>>, limit: u64) -> Option<Judged> {
         let asked = |request: &Request| match request {
@@ -135,6 +141,25 @@ pub fn properties(mode: Mode) -> Vec<Watch<Paxos>> {
     // Completing phase 1 for a single value does not make a proposer a leader.
     all.retain(|watch| mode == Mode::Multi || watch.id != "leader");
     all
+}
+
+/// Reports a last answer that differs from an earlier one, or names a value that nobody has proposed.
+fn wrong_choice(history: &[Record<Paxos>]) -> Option<Text> {
+    let mut answers = history.iter().filter_map(|record| match record.what {
+        What::Replied { reply: Some(Answer::Chosen(value)), .. } => Some(value),
+        _ => None,
+    });
+    let last = answers.next_back()?;
+    if let Some(other) = answers.find(|value| *value != last) {
+        return Some(text!(
+            "Users were told that {other} is chosen, and then that {last} is.",
+            "用户先得知选定的是 {other}，后来又得知是 {last}。"
+        ));
+    }
+    let is_proposed = history
+        .iter()
+        .any(|record| matches!(record.what, What::Invoked { request: Request::Propose(value), .. } if value == last));
+    (!is_proposed).then(|| text!("{last} is chosen, but nobody proposed it.", "选定了 {last}，却没有人提出过它。"))
 }
 
 fn leads(world: &World<Paxos>, records: &[Record<Paxos>]) -> Option<Text> {

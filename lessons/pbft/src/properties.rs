@@ -41,6 +41,10 @@ impl Claims for This {
     const TOLERATE_WIPES: &'static [&'static str] = &["agreement"];
     const SAFE_OPTIONS: &'static [&'static [(&'static str, i64)]] = &[given!["liars" = "r2"], given!["nodes" = 5]];
 
+    /// Without votes, nothing protects the agreement.
+    fn is_unsafe_on_purpose(params: &Params) -> bool {
+        !Self::protocol(params).votes
+    }
     fn properties(_: &Params) -> Vec<Watch<Pbft>> {
         let agreement = stateful_monitor(|faulty: &mut Faulty, world, step| {
             disagreement(faulty, world, step).filter(|_| faulty.0.count_ones() <= world.protocol().f())

@@ -10,12 +10,12 @@ mod tests;
 
 use super::PrimaryBackupLesson as This;
 use super::setup::BROKEN;
-use super::store::find_server_note;
-use crate::protocol::{Note, Store, Wait};
-use claims::{ALL_ANSWERED, ONLY_REPLICATED, drifts_too_far, lost_regardless, on_no_disk, too_much_lost, views_lost};
+use super::store::{book, disk, find_server_note, server_notes};
+use crate::protocol::{Mode, Note, Store, Wait};
+use claims::{ALL_ANSWERED, ONLY_REPLICATED, drifts_too_far, lost_regardless, too_much_lost, views_lost};
 pub use claims::{Kept, lost};
 use claims::{confirmed_lost, failed_over, log_is_gone, prefix, stale_read, succession, two_histories};
-use claims::{numbers_lost, stale_read_after_full_waits, wait_cut_short};
+use claims::{confirmed_lost_regardless, numbers_lost, wait_cut_short};
 use engine::checks::linearizable::{Judged, judged_register};
 use engine::checks::{Watch, sometimes};
 use engine::explore::Planned;
@@ -23,8 +23,8 @@ use engine::explore::random::Setting;
 use engine::i18n::{Text, text};
 use engine::sim::{Micros, NodeId, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
-use kit::{given, progress_monitor, stateful_monitor, wiped};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::{given, progress_monitor, quiet_after, stateful_monitor, wiped};
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -58,6 +58,11 @@ impl Claims for This {
         records_stored(world) / RECORDS_PER_MEMORY_UNIT
     }
 
+    /// Servers may forget their view, and a chain is offered only if it waits for all.
+    fn is_unsafe_on_purpose(params: &Params) -> bool {
+        let server = Self::protocol(params).server;
+        server.forgets_view || (server.mode == Mode::Chain && server.wait != Wait::All)
+    }
     fn properties(params: &Params) -> Vec<Watch<Store>> {
         let waits_for_all = Self::protocol(params).server.wait == Wait::All;
         let mut all = properties();
@@ -78,6 +83,10 @@ impl Claims for This {
         let id = u16::try_from(id).ok().filter(|id| *id < replicas);
         id.map_or_else(Vec::new, |id| wiped(NodeId(id), at).into())
     }
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Store>> {
+        let judge = HistoryJudge::linearizable::<Self>().until(ends_linearizability);
+        (!Self::is_unsafe_on_purpose(params)).then_some(judge)
+    }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Store>>, limit: u64) -> Option<Judged> {
         Some(judged_register(records, limit))
     }
@@ -94,33 +103,44 @@ pub fn properties() -> Vec<Watch<Store>> {
         Watch::always("nothing-lost", Text::new("Nothing answered is lost", "答复过的不会丢失"), Text::new(
             "Every write that was answered or read is in the log of each server that is primary from then on.",
             "凡是答复过或被读到过的写入，此后每个主节点的日志里都有。",
-        ), stateful_monitor(lost))
+        ), quiet_after(sometimes(views_lost), stateful_monitor(lost)))
+            .with_goal(stateful_monitor(lost))
             .unless(stateful_monitor(too_much_lost::<ALL_ANSWERED>))
             .regardless(stateful_monitor(lost_regardless)),
         Watch::always("bounded-loss", Text::new("Only the newest writes are lost", "只会丢失最新的写入"), Text::new(
             "A write that every backup has confirmed is in the log of each server that is primary from then on.",
             "所有备份都确认过的写入，此后每个主节点的日志里都有。",
-        ), stateful_monitor(confirmed_lost))
+        ), quiet_after(sometimes(views_lost), stateful_monitor(confirmed_lost)))
+            .with_goal(stateful_monitor(confirmed_lost))
             .unless(stateful_monitor(too_much_lost::<ONLY_REPLICATED>))
-            .regardless(stateful_monitor(on_no_disk::<ONLY_REPLICATED>)),
+            .regardless(stateful_monitor(confirmed_lost_regardless)),
         Watch::always("one-history", Text::new("One history", "只有一份历史"), Text::new(
             "No two different records are answered from the same place of the log.",
             "日志的同一位置上，不会有两条不同的记录得到答复。",
-        ), stateful_monitor(two_histories)).unless(sometimes(views_lost)),
+        ), quiet_after(sometimes(views_lost), stateful_monitor(two_histories)))
+            .unless(sometimes(views_lost))
+            .regardless(stateful_monitor(two_histories))
+            .with_goal(stateful_monitor(two_histories)),
         Watch::always("fresh-read", Text::new("Local reads are fresh", "本地读取不过时"), Text::new(
             "A read under a lease includes every answered write, if all clocks run between half and double speed.",
             "只要所有时钟的速率都在正常值的一半到两倍之间，凭租约的读取就包含所有已答复的写入。",
-        ), stateful_monitor(stale_read_after_full_waits))
+        ), quiet_after(sometimes(is_lease_void), stateful_monitor(stale_read)))
             .unless(sometimes(leases_unsafe))
             .regardless(stateful_monitor(stale_read)),
         Watch::always("prefix", Text::new("Backups follow", "备份与上游一致"), Text::new(
             "The log of a backup is a beginning of the log that it is copied from.",
             "备份的日志总是其上游日志的开头部分。",
-        ), stateful_monitor(prefix)).unless(sometimes(views_lost)),
+        ), quiet_after(sometimes(views_lost), stateful_monitor(prefix)))
+            .unless(sometimes(views_lost))
+            .regardless(stateful_monitor(prefix))
+            .with_goal(stateful_monitor(prefix)),
         Watch::always("succession", Text::new("Only members succeed", "只有成员才能接任"), Text::new(
             "The first server of a view was a member of the last view that was confirmed, or was restored from its witness.",
             "每个视图的第一台服务器，都是上一个已确认视图的成员，或已从该视图的见证者恢复。",
-        ), stateful_monitor(succession)).unless(sometimes(views_lost)),
+        ), quiet_after(sometimes(views_lost), stateful_monitor(succession)))
+            .unless(sometimes(views_lost))
+            .regardless(stateful_monitor(succession))
+            .with_goal(stateful_monitor(succession)),
         Watch::sometimes("failover", Text::new("A fail-over", "故障切换"), Text::new(
             "A client is answered after a server has taken over from another.",
             "一台服务器接替另一台之后，有客户端得到答复。",
@@ -136,10 +156,38 @@ pub fn properties() -> Vec<Watch<Store>> {
     ]
 }
 
+/// After these, a stale read is no violation. After too much drift it still is, to show why the lease needs the clocks.
+fn is_lease_void(world: &World<Store>, step: &[Record<Store>]) -> Option<Text> {
+    views_lost(world, step).or_else(|| wait_cut_short(step))
+}
+
 /// How a step breaks an assumption of reads under a lease.
 fn leases_unsafe(world: &World<Store>, step: &[Record<Store>]) -> Option<Text> {
     let loss = views_lost(world, step).or_else(|| numbers_lost(world, step));
     loss.or_else(|| drifts_too_far(world, step)).or_else(|| wait_cut_short(step))
+}
+
+/// Whether the history need not be linearizable from this step on. Servers may lose disks while a log is left.
+fn ends_linearizability(world: &World<Store>, step: &[Record<Store>]) -> bool {
+    let server = &world.protocol().server;
+    let has_lost_data = world.last_data_loss().is_some();
+    let may_lose_writes = match server.wait {
+        Wait::All => false,
+        Wait::AtMost(_) => server_notes(step).any(|(_, note)| matches!(note, Note::Degraded(_))),
+        Wait::None => has_lost_data || is_primary_replaced(world),
+    };
+    may_lose_writes
+        || (has_lost_data && log_is_gone(world, step).is_some())
+        || views_lost(world, step).is_some()
+        || numbers_lost(world, step).is_some()
+        || (server.leases && leases_unsafe(world, step).is_some())
+}
+
+/// Whether a server knows of a primary other than that of the current view.
+fn is_primary_replaced(world: &World<Store>) -> bool {
+    let primary = book(world).and_then(|book| book.view.first());
+    let mut known = world.protocol().server.replica_ids().filter_map(|id| disk(world, id)?.seen.first());
+    known.any(|id| Some(id) != primary)
 }
 
 fn fenced(node: NodeId, note: &Note) -> Option<Text> {

@@ -6,6 +6,7 @@
 //! `regardless` still detects a violation then, so that the page can mention it. `with_goal` keeps an earlier release's
 //! monitor for tasks, so that no mark changes.
 
+mod history;
 mod limits;
 mod promises;
 mod released;
@@ -26,7 +27,7 @@ use engine::i18n::{Text, text};
 use engine::protocols::register::Key;
 use engine::sim::{Micros, Power, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
 use kit::{answers, find_in_notes, given, joined, noted, progress_monitor, stateful_monitor};
 
 impl Claims for This {
@@ -65,6 +66,10 @@ impl Claims for This {
     fn properties(params: &Params) -> Vec<Watch<Quorums>> {
         properties(&Self::protocol(params))
     }
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Quorums>> {
+        let judge = HistoryJudge::new(history::missed_write).until(limits::is_risky_loss);
+        is_strict(&Self::protocol(params)).then_some(judge)
+    }
     /// An ordinary register never holds several values. So a read that returns several is recorded as a read of −1,
     /// which no client can write.
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Quorums>>, limit: u64) -> Option<Judged> {
@@ -92,14 +97,18 @@ impl Claims for This {
     }
 }
 
+/// Whether every read quorum meets every write quorum.
+fn is_strict(quorums: &Quorums) -> bool {
+    quorums.r + quorums.w > quorums.homes && !quorums.sloppy
+}
+
 /// The properties that the configuration guarantees, in their initial state.
 pub fn properties(quorums: &Quorums) -> Vec<Watch<Quorums>> {
-    let is_strict = quorums.r + quorums.w > quorums.homes && !quorums.sloppy;
     let mut all = guarantees();
     all.extend(other_properties());
     all.retain(|watch| match watch.id {
-        "fresh-read" => is_strict,
-        "new-stays" => is_strict && quorums.repair == Repair::Before,
+        "fresh-read" => is_strict(quorums),
+        "new-stays" => is_strict(quorums) && quorums.repair == Repair::Before,
         "repaired" => quorums.repair != Repair::Off && quorums.homes > 1,
         "handed-over" => quorums.sloppy,
         "converge" => quorums.compare_every > Micros::ZERO,

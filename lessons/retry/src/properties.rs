@@ -39,6 +39,10 @@ impl Claims for RetryLesson {
         kit::client_crash(setting, random)
     }
 
+    /// A key must be kept for as long as a copy of its request can come, and random runs last minutes.
+    fn is_unsafe_on_purpose(params: &Params) -> bool {
+        Self::protocol(params).keep_keys_for < Micros::from_s(3_600)
+    }
     fn properties(params: &Params) -> Vec<Watch<Retry>> {
         properties(&Self::protocol(params))
     }

@@ -16,7 +16,7 @@ use engine::i18n::{Text, text};
 use engine::protocols::register::{Command, Key, Value};
 use engine::sim::{NodeId, Record, RecordId, What, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Params, Picture, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Params, Picture, Service};
 use kit::{find_in_notes, given, sent, stateful_monitor};
 use litemap::LiteMap;
 
@@ -75,6 +75,9 @@ impl Claims for This {
                 "最后一次故障之后，只要在放弃之前收到足够多服务器的应答，每个等待中的客户端都会完成操作。",
             ), Ends::default()),
         ]
+    }
+    fn history_judge(_: &Params) -> Option<HistoryJudge<Abd>> {
+        Some(HistoryJudge::linearizable::<Self>())
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Abd>>, limit: u64) -> Option<Judged> {
         Some(judged_register(records, limit))

@@ -2,7 +2,8 @@
 
 use super::queries::Record;
 use crate::protocol::{Amounts, OPENING_BALANCE, Reply, Request};
-use engine::checks::linearizable::{Judged, Model, Told, judged, recorded};
+use engine::checks::linearizable::{Judged, Model, Told, Verdict, judged, recorded};
+use engine::i18n::Text;
 use engine::sim::What;
 
 /// The sequential model, with its number of accounts. An operation's input is the change of each balance. An audit
@@ -39,6 +40,18 @@ pub fn judge(records: &mut dyn Iterator<Item = &Record>, limit: u64) -> Judged {
         What::Sent { to, .. } => Some(to.0),
         _ => None,
     });
+    judge_with_banks(records, bank_count, limit)
+}
+
+/// Reports a history that is not strictly serializable. Requests and answers do not tell the number of banks.
+pub fn not_serializable<const BANKS: u16>(history: &[Record]) -> Option<Text> {
+    const CONFIGURATIONS_MAX: u64 = 10_000;
+    let report = judge_with_banks(history.iter().collect(), Some(BANKS), CONFIGURATIONS_MAX).report;
+    matches!(report.verdict, Verdict::Not(_))
+        .then(|| Text::new("The clients' history is not strictly serializable.", "客户端的历史不满足严格可串行化。"))
+}
+
+fn judge_with_banks(records: Vec<&Record>, bank_count: Option<u16>, limit: u64) -> Judged {
     let to_input = |request: &Request| {
         let (_participants, changes) = request.legs(bank_count?)?;
         // The checker judges each key separately. Transactions span accounts, so all share the key `()`.

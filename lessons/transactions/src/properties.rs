@@ -32,7 +32,7 @@ use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
 use engine::sim::{Input, LossReason, MessageFault, Micros, NodeId, Power, Random, What};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Picture};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Picture};
 use kit::{data_loss, find_in_notes, given, notes, progress_monitor, stateful_monitor};
 use litemap::LiteMap;
 
@@ -75,6 +75,19 @@ impl Claims for This {
             _ => mode != Mode::Saga,
         });
         all
+    }
+
+    /// Sagas promise no isolation, and three-phase commit promises it only while nodes merely crash.
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Transactions>> {
+        let Transactions { mode, banks, .. } = Self::protocol(params);
+        let judge: fn(&[Record]) -> Option<Text> = match banks {
+            2 => history::not_serializable::<2>,
+            3 => history::not_serializable::<3>,
+            4 => history::not_serializable::<4>,
+            5 => history::not_serializable::<5>,
+            _ => return None,
+        };
+        (mode != Mode::Saga).then(|| HistoryJudge::new(judge).until(ends_serializability))
     }
 
     fn linearizable(records: &mut dyn Iterator<Item = &Record>, limit: u64) -> Option<Judged> {
@@ -247,6 +260,10 @@ fn non_crash_fault(world: &World, records: &[Record]) -> Option<Text> {
     };
     let (en, zh) = lag.or_else(|| records.iter().find_map(fault))?;
     Some(Text::new(en, zh))
+}
+
+fn ends_serializability(world: &World, records: &[Record]) -> bool {
+    world.last_data_loss().is_some() || non_crash_fault(world, records).is_some()
 }
 
 /// A fault exempts only the transactions that have begun.

@@ -11,7 +11,7 @@ use engine::explore::Planned;
 use engine::explore::random::Setting;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
 
 /// Whether a monitor notices that a client which has lost data reuses the numbers of its requests. Tasks ignore that,
 /// as earlier releases did, so that no mark changes.
@@ -46,6 +46,15 @@ impl Claims for VotingLesson {
     ];
     const REQUEST_BYTES: usize = 200;
 
+    /// Quorums that need not overlap, or too few generals for m traitors.
+    fn is_unsafe_on_purpose(params: &Params) -> bool {
+        match Self::protocol(params) {
+            Voting::Majority(_) => false,
+            // The fields `r` and `w` are the settings, which no variant changes.
+            Voting::Quorum(config) => config.r + config.w <= config.votes_all() || 2 * config.w <= config.votes_all(),
+            Voting::Byzantine(config) => config.generals <= 3 * config.m,
+        }
+    }
     fn properties(params: &Params) -> Vec<Watch<Voting>> {
         match Self::protocol(params) {
             Voting::Majority(_) => majority::properties::properties(),
@@ -66,6 +75,14 @@ impl Claims for VotingLesson {
             }
         }
         acts
+    }
+    fn history_judge(params: &Params) -> Option<HistoryJudge<Voting>> {
+        match Self::protocol(params) {
+            Voting::Majority(config) => majority::properties::history_judge(&config),
+            Voting::Quorum(_) => (!Self::is_unsafe_on_purpose(params)).then(HistoryJudge::linearizable::<Self>),
+            // Generals have no clients.
+            Voting::Byzantine(_) => None,
+        }
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record>, limit: u64) -> Option<Judged> {
         let history = recorded(records, asked, answered);

@@ -14,13 +14,13 @@ const VARIANT_RUNS: u64 = 100;
 /// The runs of each further track or set of options. These runs are longer.
 const OPTION_RUNS: u64 = 20;
 
-fn params(entry: &Entry, settings: &[Setting]) -> Params {
+pub(super) fn params(entry: &Entry, settings: &[Setting]) -> Params {
     let params = Params::defaults(entry.params).with_each(entry.params, settings);
     params.expect("the lesson has these settings")
 }
 
 /// The settings that differ from the defaults, as the command line takes them.
-fn describe_settings(entry: &Entry, params: &Params) -> String {
+pub(super) fn describe_settings(entry: &Entry, params: &Params) -> String {
     let changed = entry.params.iter().filter_map(|spec| {
         let value = params.get(entry.params, spec.key);
         (value != spec.default).then(|| format!(" {}={}", spec.key, spec.word(value)))

@@ -24,6 +24,9 @@ mod evidence;
 #[cfg(not(target_arch = "wasm32"))]
 mod flights;
 #[cfg(not(target_arch = "wasm32"))]
+#[doc(hidden)]
+pub mod late;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod legend;
 #[cfg(not(target_arch = "wasm32"))]
 #[doc(hidden)]
@@ -180,5 +183,28 @@ macro_rules! lesson_tests {
                 }
             )+
         })+
+    };
+}
+
+/// Defines the test that the search with late messages violates no property of a lesson, given its crate. With
+/// `, history_judge`, the lesson's judge of histories must also catch a broken variant.
+///
+/// It is apart from [`lesson_tests!`], so that lessons of earlier releases pass that unchanged.
+#[macro_export]
+macro_rules! late_message_test {
+    ($lesson:ident) => {
+        #[cfg(not(target_arch = "wasm32"))]
+        #[test]
+        fn late_messages_break_no_promise() {
+            $crate::suites::late::late_messages_break_no_promise(&$lesson::ENTRY, &$lesson::LATE_SEARCH);
+        }
+    };
+    ($lesson:ident, history_judge) => {
+        $crate::late_message_test!($lesson);
+        #[cfg(not(target_arch = "wasm32"))]
+        #[test]
+        fn the_judge_of_histories_catches_a_variant() {
+            $crate::suites::late::the_judge_of_histories_catches_a_variant(&$lesson::ENTRY, &$lesson::LATE_SEARCH);
+        }
     };
 }

@@ -5,3 +5,4 @@ mod known;
 mod practice;
 
 testkit::lesson_tests!(lesson_broadcast::ENTRY, lacks {});
+testkit::late_message_test!(lesson_broadcast);

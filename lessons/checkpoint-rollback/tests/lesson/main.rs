@@ -2,3 +2,4 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 testkit::lesson_tests!(lesson_checkpoint_rollback::ENTRY, lacks {});
+testkit::late_message_test!(lesson_checkpoint_rollback, history_judge);

@@ -5,3 +5,4 @@ mod known;
 mod practice;
 
 testkit::lesson_tests!(lesson_consistency::ENTRY, lacks {});
+testkit::late_message_test!(lesson_consistency, history_judge);

@@ -10,6 +10,7 @@ mod stories;
 mod wipes;
 
 testkit::lesson_tests!(lesson_consistent_hashing::ENTRY, lacks {});
+testkit::late_message_test!(lesson_consistent_hashing, history_judge);
 
 /// So many trials of an experiment, by its name, with some parameters changed.
 fn measured(id: &str, settings: &[(&str, i64)], trials: u32) -> kit::session::measurement::Measurement {

@@ -48,6 +48,14 @@ fn fencing_assumes_good_clocks_but_not_a_patient_timer() {
     assert_eq!(after("0s drift M +90%"), "unclaimed, and broken");
 }
 
+#[test]
+fn an_order_is_not_paid_by_an_earlier_one_with_its_number() {
+    const FALLBACK: &[Setting] = given!["crowd" = "off", "payment" = "timeout", "fallback" = "on"];
+    let script = "0s request U order; 1s crash U; 1s wipe U; 1s request U order; 5s end";
+    assert_eq!(testkit::played::<This>(given![FALLBACK; "key" = "on"], 1, script).failed(), ["charged"]);
+    assert!(testkit::played::<This>(FALLBACK, 1, script).failed().is_empty());
+}
+
 /// The notes on restores in a script, in the first edition and in the second.
 fn restores(settings: &[Setting], script: &str) -> [Vec<String>; 2] {
     [1, 2].map(|edition| {

@@ -2,6 +2,8 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod drift;
+mod late;
 mod practice;
 
 testkit::lesson_tests!(lesson_locks::ENTRY, lacks {});
+testkit::late_message_test!(lesson_locks, history_judge);

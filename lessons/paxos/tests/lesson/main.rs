@@ -10,3 +10,4 @@ mod plans;
 mod practice;
 
 testkit::lesson_tests!(lesson_paxos::ENTRY, lacks {});
+testkit::late_message_test!(lesson_paxos, history_judge);

@@ -111,14 +111,24 @@ pub fn lost_regardless(
     if gone.is_some() || !*views_restarted {
         return gone;
     }
-    server_notes(records).find_map(|(id, note)| {
+    let answered_without = server_notes(records).find_map(|(id, note)| {
         let Note::Answered { index, .. } = note else { return None };
         let first = kept.lacking(AFTER_ALL_VIEWS, &disk(world, id)?.log).filter(|first| first <= index)?;
         Some(text!(
             "S{id} answered a client, but it lacks record {first}, which had been answered.",
             "S{id} 答复了客户端，却缺少已经答复过的第 {first} 条记录。"
         ))
-    })
+    });
+    answered_without.or_else(|| lost(kept, world, records))
+}
+
+/// Like [`lost_regardless`], for the records that every backup has confirmed.
+pub fn confirmed_lost_regardless(
+    kept: &mut Kept,
+    world: &World<Store>,
+    records: &[TraceRecord<Store>],
+) -> Option<Text> {
+    on_no_disk::<ONLY_REPLICATED>(kept, world, records).or_else(|| confirmed_lost(kept, world, records))
 }
 
 /// The latest request of each client. They are noted only once some client has lost its request number.
@@ -209,16 +219,6 @@ pub fn wait_cut_short(records: &[TraceRecord<Store>]) -> Option<Text> {
     (is_by_hand && records.iter().any(ends_wait)).then(|| {
         Text::new("the view service's wait for a server was ended by hand.", "视图服务对某台服务器的等待被手动结束。")
     })
-}
-
-/// Reports a [`stale_read`], unless a wait has been cut short.
-pub fn stale_read_after_full_waits(
-    (kept, was_cut_short): &mut (Kept, bool),
-    world: &World<Store>,
-    records: &[TraceRecord<Store>],
-) -> Option<Text> {
-    *was_cut_short |= wait_cut_short(records).is_some();
-    if *was_cut_short { None } else { stale_read(kept, world, records) }
 }
 
 /// A read under a lease must include all acknowledged writes.

@@ -28,3 +28,12 @@ fn a_wait_that_is_ended_by_hand_outruns_a_lease() {
     let why = why_unclaimed(given!["reads" = "lease"], script, "fresh-read");
     assert!(why.contains("ended by hand") && why.contains("in fact broken"), "{why}");
 }
+
+#[test]
+fn a_write_that_is_lost_after_the_view_service_forgets_its_views_is_not_blamed_on_the_protocol() {
+    let script = "40ms request C1 cas x 1 101; 200ms cut S1>L; 600ms crash L; 600ms wipe L; 600ms crash S2; \
+        700ms wipe S2; 1s end";
+    let views = testkit::played::<This>(given!["clients" = 1, "dead_pings" = 10], 3, script).run.properties();
+    let verdict = views.into_iter().find(|view| view.id == "nothing-lost").unwrap().verdict;
+    assert!(matches!(&verdict, Verdict::Unclaimed(_, why) if why.en.contains("in fact broken")), "{verdict:?}");
+}

@@ -4,11 +4,11 @@
 //! servers that keep a copy. It *refills* a new disk by fetching the copies of the others.
 
 use super::promises::{Losses, too_many_lost};
-use crate::protocol::{Command, Note, Quorums, Request};
+use crate::protocol::{Command, Message, Note, Quorums, Request};
 use crate::view::name;
 use engine::i18n::{Text, text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, What, World};
-use kit::{add_once, find_in_notes};
+use kit::{add_once, find_in_notes, noted};
 use litemap::LiteMap;
 
 /// What the nodes forget with their disks, and what else these checks need to know of a run.
@@ -61,6 +61,24 @@ pub fn reads_unclaimed(
     records: &[Record<Quorums>],
 ) -> Option<Text> {
     too_many_lost(losses, world, records).or_else(|| reads_at_risk(past, world, records))
+}
+
+/// Like [`writes_unclaimed`], for the judge of histories. It has no memory, so it gives up in a few more cases.
+pub(super) fn is_risky_loss(world: &World<Quorums>, records: &[Record<Quorums>]) -> bool {
+    let quorums = world.protocol();
+    let Some(server) = emptied_server(world, records) else {
+        return world.last_data_loss().is_some_and(|loss| !loss.is_wipe || !quorums.is_home(loss.node));
+    };
+    let is_noticed = noted(records, |_, note| *note == Note::Empty);
+    let is_other_refilling = world
+        .ids()
+        .zip(world.slots())
+        .any(|(id, slot)| id != server && slot.disk.parts().any(|part| !part.missing.is_empty()));
+    let may_repeat_write = world.in_flight().values().any(|flight| {
+        let (_, message) = flight.payload.opened();
+        flight.to == server && matches!(message, Message::Ask { command: Command::Put(_) | Command::Delete, .. })
+    });
+    quorums.w < 2 || !quorums.is_home(server) || !is_noticed || is_other_refilling || may_repeat_write
 }
 
 /// The server that is wiped in this step, or is given a new disk.

@@ -5,3 +5,4 @@ mod practice;
 mod wipes;
 
 testkit::lesson_tests!(lesson_quorum_replication::ENTRY, lacks {});
+testkit::late_message_test!(lesson_quorum_replication, history_judge);

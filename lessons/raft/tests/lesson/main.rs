@@ -14,6 +14,7 @@ mod stories;
 mod why;
 
 testkit::lesson_tests!(lesson_raft::ENTRY, lacks {});
+testkit::late_message_test!(lesson_raft, history_judge);
 
 /// So many trials of an experiment, by its name, with some parameters changed.
 fn measured(id: &str, settings: &[(&str, i64)], trials: u32) -> kit::session::measurement::Measurement {

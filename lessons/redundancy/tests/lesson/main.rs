@@ -2,3 +2,4 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 testkit::lesson_tests!(lesson_redundancy::ENTRY, lacks {});
+testkit::late_message_test!(lesson_redundancy);

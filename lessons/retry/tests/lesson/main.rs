@@ -11,6 +11,7 @@ mod practice;
 mod why;
 
 testkit::lesson_tests!(lesson_retry::ENTRY, lacks {});
+testkit::late_message_test!(lesson_retry);
 
 #[test]
 fn two_payments_do_not_look_like_a_double_charge() {

@@ -4,3 +4,4 @@
 mod limits;
 
 testkit::lesson_tests!(lesson_self_healing::ENTRY, lacks {});
+testkit::late_message_test!(lesson_self_healing);

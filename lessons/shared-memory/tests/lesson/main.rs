@@ -2,3 +2,4 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 testkit::lesson_tests!(lesson_shared_memory::ENTRY, lacks {});
+testkit::late_message_test!(lesson_shared_memory, history_judge);

@@ -12,8 +12,8 @@ use crate::protocol::Voting;
 use crate::protocol::majority::{Input, Majority, Message, Node, Note, Output, square};
 use engine::checks::{Watch, sometimes};
 use engine::i18n::{Text, say};
-use engine::sim::{NodeId, What};
-use kit::session::Picture;
+use engine::sim::{Lie, NodeId, What};
+use kit::session::{HistoryJudge, Picture};
 use kit::{add_once, bilingual, event_monitor, join_with, progress_monitor, stateful_monitor};
 
 /// The properties of this mode, in their initial state.
@@ -85,6 +85,32 @@ fn number_reused(world: &World, records: &[Record]) -> Option<Text> {
             "客户端的磁盘丢失了数据，表决器把它的新输入当成了旧的。",
         )
     })
+}
+
+/// The promise that every value is right. A history does not show which modules were wrong by chance.
+pub fn history_judge(config: &Majority) -> Option<HistoryJudge<Voting>> {
+    let has_no_random_faults = config.module_fault_ppm == 0 && config.voter_fault_ppm == 0;
+    has_no_random_faults.then(|| HistoryJudge::new(wrong_answer).until(may_be_outvoted))
+}
+
+/// Reports a last answer that is not the square of its input.
+fn wrong_answer(history: &[Record]) -> Option<Text> {
+    let What::Replied { op: answered, reply: Some(reply), .. } = &history.last()?.what else { return None };
+    let Output::Value(value) = *Majority::reply_of(reply)? else { return None };
+    let input = history.iter().rev().find_map(|record| match &record.what {
+        What::Invoked { op, request, .. } if op == answered => Majority::request_of(request),
+        _ => None,
+    })?;
+    (value != square(*input)).then(|| Text::new("A wrong value was used.", "使用了错误的值。"))
+}
+
+/// Whether data is lost, or a node outside a fixed minority lies. Liars that take turns could add up to a majority.
+fn may_be_outvoted(world: &World, _: &[Record]) -> bool {
+    let Some(config) = Majority::of(world) else { return true };
+    let modules = config.module_ids().skip(usize::from(config.modules / 2));
+    let voters = config.voter_ids().skip(usize::from(config.voters / 2));
+    let lies = |id: NodeId| world.slots()[id.index()].lie != Lie::default();
+    world.last_data_loss().is_some() || modules.chain(voters).any(lies)
 }
 
 /// The faults that occurred on one input.

@@ -11,6 +11,7 @@ mod three_generals;
 mod tracks;
 
 testkit::lesson_tests!(lesson_voting::ENTRY, lacks {});
+testkit::late_message_test!(lesson_voting, history_judge);
 
 // The values of the parameter `mode`.
 const MAJORITY: i64 = 0;
