@@ -20,6 +20,17 @@
 //!    order, and an author has seen only posts with a place. So this order is causal too.
 //! 4. With relay, a member stores a post for all others before it shows it, and repeats it until each has confirmed.
 //!
+//! # What ties a reply to its request
+//! `Got` names a post by its author and number. An author keeps its count on disk, so it uses no number twice, and a
+//! member records a post on disk before it confirms. So a `Got` is true however late it comes, also after a restart. It
+//! does not say whether it answers `Place` or `Post`. That is harmless: only the sequencer gets both from one member,
+//! and it gets the `Post` only after it has placed that post.
+//!
+//! A late copy of a `Post` or `Place` is ignored, and confirmed again unless posts are sent only once.
+//!
+//! Nothing protects against a lost disk. Its member uses old numbers again, and the others take those posts for copies.
+//! It also takes a late copy for a new post, and nobody repeats what it had confirmed.
+//!
 //! # What is decided here
 //! - The notes assume links that repeat a lost message. Here the members do that, with confirmations.
 //! - A member answers every question of the member before it, so that one post causes another. If it crashes before it

@@ -18,6 +18,20 @@
 //!
 //! The cache is not linearizable: between a write and its delete, one read may return the new price and a later one the old.
 //!
+//! # What ties a reply to its request
+//! Every answer to an app repeats the number of its operation, which the app counts on disk. The app takes only the
+//! kind of answer that the operation's step waits for. It queries only after it has its lease, and deletes only after
+//! its write is confirmed, so `Price` and `Deleted` cannot be older than those. The database's own `Delete` carries its
+//! count of writes, and only a `Deleted` with the present count ends the repeats.
+//!
+//! A late copy of a `Write` changes nothing, because the database keeps each app's last number on disk. A `Store` whose
+//! lease has ended is refused. A late `Delete` costs a miss, and a late `Query` is only answered. A late `Get` can take
+//! a lease that nobody uses, and readers then wait until it expires or is voided.
+//!
+//! Nothing protects against a lost disk. An app then uses old numbers again, so the database ignores its write, or
+//! confirms it without raising the price. A cache gives out old lease numbers again, and a database carries out a late
+//! `Write` again.
+//!
 //! # What is decided here
 //! - There is one key. A write raises its price by 2, so a higher price is a newer one.
 //! - One lease is valid at a time, and it expires. The paper instead hands out at most one lease for a key in 10 seconds.

@@ -24,6 +24,19 @@
 //! 4. A change on disk implies its log record on disk, so recovery can undo it. An answer implies a commit record on disk, so
 //!    recovery can redo the transfer. The log is truncated only after a sync without an error.
 //!
+//! # What ties a reply to its request
+//! - `Answer` repeats the number of the request, which the client counts on disk. A server keeps the number and the
+//!   outcome of each client's latest request, the *session*. It answers a copy of that or an earlier request from
+//!   there. Only an audit is not kept, and is computed again. A rollback undoes the session together with the payment,
+//!   so a late copy can then make that payment anew.
+//! - Every message between servers carries the epoch, which is on disk and grows with each recovery. Within an epoch,
+//!   `Ack` names a position in its channel, `Stored` names a snapshot, and `Report`, `Restored` and `Resume` each
+//!   belong to a round that happens once. A copy of a payment or a marker is recognised by its position.
+//! - `Recover` and `Begin` are not recognised as copies. A late `Recover`, even of an old epoch, can cause one more
+//!   recovery, which can undo answered payments. A copy of `Begin` causes one more snapshot. Both keep the total right.
+//! - None of these numbers survives a wipe. A wiped client uses its numbers again, and can take an old answer for that
+//!   of a request that was never carried out. A wiped keeper forgets the epoch, and can leave the processes stopped.
+//!
 //! # What is decided here
 //! - A process answers at once, so a rollback can undo an answered payment. Its checkpoints are never garbage-collected.
 //! - Snapshots are numbered. Two processes that start the same number take part in one snapshot.

@@ -21,6 +21,18 @@
 //! A stamp is not before the true time at which its write arrived, and it is before the true time of the answer. So a
 //! write that begins after that answer gets a larger stamp.
 //!
+//! # What ties a reply to its request
+//! `Time` repeats the monotonic clock's reading at which its question left, and counts only while that question is
+//! open. That clock goes on through a restart and a wipe, so two questions share a reading only if they leave in the
+//! same microsecond of it. A late copy of `Ask` gets a new reply. If its question is still open, the delay only widens
+//! the interval.
+//!
+//! `Committed` repeats the number of the write, which the client counts on disk. A write may be stamped twice: if its
+//! server restarts, or if a late copy of an earlier `Write` takes its place. Either stamp is right, because each is
+//! given after the write began, and sent only once it is past. The client takes the first to arrive.
+//!
+//! A client that loses its disk uses old numbers again, and can take an earlier write's stamp for its own.
+//!
 //! # What is decided here
 //! - There is one time server, and it answers at once, so NTP's two stamps of it are the same.
 //! - A server keeps only its last measurement, and uses it at once. NTP filters several, and adjusts a clock gradually.

@@ -28,6 +28,18 @@
 //!    sequence, with the reads put in, is one order for all clients. That is sequential consistency.
 //! 3. If R1 also answers all reads, each operation takes effect at the instant at which R1 handles it.
 //!
+//! # What ties a reply to its request
+//! An `Answer` repeats the client and its number for the operation. The client keeps its count and its open operation
+//! on disk, and takes only an answer with that number, also after a restart. Every copy of a write's `Ask` ends at the
+//! same replica, which keeps each client's last answered write on disk. It applies no write whose number is not above
+//! that one, and repeats that last answer instead. A late copy of a read is answered again, and changes nothing.
+//!
+//! `Got` repeats a replica's number for its write, and is sent once the copy is on disk. A late `Copy` is confirmed
+//! again, and not applied again.
+//!
+//! Nothing protects against a lost disk. A client then uses old numbers again, so its write can go unanswered, or be
+//! confirmed without being applied. A replica does too, and the others take its new writes for copies that they have.
+//!
 //! # What is decided here
 //! - A client that finds a replica behind waits there. In the paper it tries another server.
 //! - A client chooses the value of each write, so that no two writes have the same.

@@ -27,6 +27,17 @@
 //! eventual consistency*: replicas that know the same updates have the same value. No bound on that value, such as
 //! "never below zero", can be enforced.
 //!
+//! # What ties a reply to its request
+//! A request and its answer carry a ticket: the client, the random id of its disk, and a number that is kept on that
+//! disk. So neither a restart nor a wipe reuses a ticket. A replica keeps each client's highest counted number on disk,
+//! and counts no update at or below it. A wiped replica has lost those numbers, and counts a late copy again.
+//!
+//! The acknowledgement of a delta repeats its range and the random id of the sender's boot, and adds the id of the
+//! receiver's disk. One from before the sender's restart is ignored, and one from another disk voids that peer's
+//! progress. The acknowledgement of operations names the sender's disk and the last number applied. It does not name
+//! the receiver's disk, so a wiped receiver does not get those operations again. Nothing ties a state to the `Pull`
+//! that asked for it, and nothing needs to: merging an old state undoes nothing.
+//!
 //! # What is decided here
 //! - A client retries only at its own replica, because no other replica can recognise the request.
 //! - A node with an empty disk takes a new identity. Its old slot remains on the other replicas for ever.

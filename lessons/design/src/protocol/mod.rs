@@ -19,6 +19,19 @@
 //! always waits for it. With fencing, the primary's lease ends before the monitor promotes the standby. With three
 //! copies, an order is confirmed once Raft has committed it, so every later leader has it.
 //!
+//! # What ties a reply to its request
+//! An answer about a page, an order or a payment repeats the `Call`: the number of the request, and of the attempt. The
+//! users keep their last number on disk. If they lose it, a key makes the provider take a new order for a paid one. A
+//! late copy of a request is carried out again. A table holds each order once, but only a key prevents a second charge.
+//!
+//! A `Lease` repeats the time of its `Beat`, and counts from then. `Holds` and `Copy` name no request. They give the
+//! length of a log that only grows, so a late one does no harm, and the backup takes a length only from the primary
+//! that it knows. But a standby that has lost its disk refuses all shipments until the primary restarts and ships from
+//! the beginning. `Leads` carries its term, and `Promoted` is never taken back. Raft's own messages follow that crate's
+//! rules.
+//!
+//! Nothing ties `Healthy` to a probe. A late one brings a dead server back until it has missed two more probes.
+//!
 //! # What is decided here
 //! - With a standby, there is one failover in a run, and no way back.
 //! - An order that was reported as failed may have been stored and charged.

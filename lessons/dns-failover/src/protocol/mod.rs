@@ -23,6 +23,17 @@
 //! kI + τ + lag + T. Each cache that restarts the TTL adds one more T. Stale answers are exempt, but a resolver gives
 //! them only when the name servers fail to answer in time.
 //!
+//! # What ties a reply to its request
+//! `Response`, `ProbeOk` and `Page` repeat the number of their request, and count only while it is open. Numbers are on
+//! disk, so only a wiped node can take an old reply for a new one. A late copy of a request is merely answered again.
+//!
+//! Nothing ties `Soa` or `Transfer` to a query. The serial keeps an old zone from replacing a newer one. But a late
+//! reply counts as a refresh at its arrival, so it can put an expired copy back into use for a whole expiry period.
+//!
+//! A verdict's number orders it among those of its checker, but its age counts from its arrival. So a late verdict of a
+//! checker that has since fallen silent has a vote for about three intervals, and can bring a dead site back into the
+//! record. The bound on the failover time therefore assumes that the crash of the site is the only fault.
+//!
 //! # What is decided here
 //! - There is one zone with two names, and no delegation. Its timers are configured instead of being transferred.
 //! - Every probe ends with a numbered verdict, so the next probe repairs a lost verdict.

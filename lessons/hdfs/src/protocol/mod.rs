@@ -18,6 +18,20 @@
 //! damaged only in transit, so no scanner checks the disks. The decommissioned nodes are fixed for a run. Messages are
 //! no faster within a rack than between racks. More blocks a file would crowd the stage without adding a rule.
 //!
+//! # What ties a reply to its request
+//! - The name node's answers repeat the number of the client's request, which comes from the clock and so grows even
+//!   after a wipe. They do not name the call. A client takes a location only with a higher stamp, but any refusal ends
+//!   the request that is waiting for the name node, and the file may exist all the same.
+//! - An acknowledgement repeats its whole packet, with the stamp. The data of a read names no request: any holder's
+//!   complete replica of a closed file will do. The messages of a recovery carry its stamp, which is used only once.
+//! - `Registered` repeats the node's nonce, which also comes from the clock. Heartbeats, reports and orders carry the
+//!   registration, which is new after a restart on either side. Their counters expose old reports and repeated orders.
+//!   Only a wiped name node gives a registration's number out again.
+//! - A late packet is ignored if it is stored, and refused below the fence. A wipe loses both defences, so a late first
+//!   packet can make a short replica, to which a recovery then cuts the others.
+//! - A late `NewStamp` or `Complete` leaves the file as it is. A late `SetRep` can undo a newer one, and a late `Put`
+//!   creates another file once its lease has ended. A late `BadBlock` can cost a good replica, but not the last.
+//!
 //! [paper]: https://doi.org/10.1109/MSST.2010.5496972
 
 mod client;

@@ -38,6 +38,17 @@
 //!    together do not fall silent at the same moment, and do not come back at the same moment. So two intervals pass
 //!    between a suspicion and the order, and between the end of a doubt and the next order.
 //!
+//! # What ties a reply to its request
+//! Readings of the server's monotonic clock do. That clock survives a restart, and nothing is on disk to be wiped.
+//! - An acknowledgement repeats when its heartbeat was sent. A server ignores it if it has had a newer one, or if the
+//!   heartbeat is older than its own start.
+//! - A late copy of a heartbeat is acknowledged, and changes nothing once a newer one was heard. A monitor that has
+//!   just started knows no newer one, so an old heartbeat makes it trust a dead server for one timeout.
+//! - An order names the last heartbeat heard, and its confirmation repeats that. Only the confirmation of the standing
+//!   order ends it. A monitor that restarts forgets its orders.
+//! - A late copy of an order is confirmed again. It stops no process that started after the heartbeat that it names;
+//!   a start in the very same microsecond counts as before.
+//!
 //! # What is decided here
 //! - Watchers check nodes at a fixed pace, instead of having a timer for each node. A node that goes on after a pause
 //!   then finds out first that it was away.

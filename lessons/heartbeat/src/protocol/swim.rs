@@ -22,6 +22,12 @@
 //! 4. *Accuracy*: every member keeps pinging the members that it accuses. The ping carries the accusation, and the
 //!    acknowledgement carries the refutation. Gossip only makes this faster.
 //!
+//! # What ties a reply to its request
+//! An acknowledgement repeats its probe: the origin, the target and the number of the period. It counts only while that
+//! probe is open. The numbers begin anew after a restart, so an acknowledgement from before can match a new probe. A
+//! crashed member then passes that one probe, and is found by a later one. A late copy of a ping is answered again, and
+//! a late request for help causes another ping. The entries that these carry replace only lesser ones.
+//!
 //! # What is decided here
 //! - In the paper, a faulty member is removed for good. Here, as in memberlist, a higher incarnation revives it.
 //! - Faulty members are not probed, but they get an occasional ping. Without it, the two sides of a long partition

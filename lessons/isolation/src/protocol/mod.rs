@@ -18,6 +18,17 @@
 //! what it read. At serializable, nothing that a transaction has read changes before its commit, so the order of the
 //! commits explains every read. A transaction that loses its locks also loses its writes, and can no longer commit.
 //!
+//! # What ties a reply to its request
+//! `Done` repeats the numbers of the transaction and of the statement, and a client takes only the one for its open
+//! statement. It counts its transactions on disk, and begins a new one after a restart, so no earlier answer fits.
+//!
+//! The database runs each statement at most once. It repeats its last answer to a copy of that statement, and ignores
+//! older ones. A restart erases that answer, but each client's last begun and last committed transaction are on disk.
+//! So a late copy cannot begin a transaction again, and a repeated commit is answered `Ok` only if it took effect.
+//!
+//! Nothing protects against a lost disk. A client can then take an old answer for a new one, and a database can run
+//! late copies again.
+//!
 //! # What is decided here
 //! - Serializable is strict two-phase locking. PostgreSQL's own does not block readers, and aborts on dangerous dependencies.
 //! - There are no range queries, and so no phantoms. Old versions are never removed.

@@ -15,6 +15,15 @@
 //! Probes follow [HAProxy], and round robin follows [nginx]. Ejection, panic mode and slow start follow [Envoy].
 //! The users and queues are those of [Mitzenmacher 2000], with a limit on the queue length.
 //!
+//! # What ties a reply to its request
+//! `Answer`, `Result` and `Health` repeat the number that the user or the balancer gave the request or probe. `Rows`
+//! repeats the balancer and its number. Only the first reply counts, and only until the timeout. After a restart,
+//! numbers begin at the clock's reading in microseconds. So none is used twice, unless a node has issued more than one
+//! per microsecond, which takes acts by hand. Nothing ties `Load` to a time, but only a broken variant uses it.
+//!
+//! Nobody remembers finished requests. A late copy is forwarded and served again, even an order. That only costs work
+//! here, because no request changes data.
+//!
 //! [HAProxy]: https://docs.haproxy.org/2.8/configuration.html
 //! [nginx]: https://github.com/nginx/nginx/commit/52327e06
 //! [Envoy]: https://www.envoyproxy.io/docs/envoy/latest/intro/arch_overview/upstream/upstream

@@ -20,6 +20,19 @@
 //! 3. A worker counts 99 % of the lease from the *sending* of its request. The service counts the whole lease from
 //!    the *arrival*. So the worker's count ends first.
 //!
+//! # What ties a reply to its request
+//! - A grant, a Redlock vote and every reply of the storage name the attempt, whose number survives a restart. Replies
+//!   about a lease or a queue entry name its token. A grant or renewal also repeats the sending time of its request, so
+//!   a late one adds no time. `Busy` names nothing, and is ignored.
+//! - A list for token zero names no attempt. An old one at worst causes a second create, or the adoption of an entry
+//!   that has expired, which the first renewal reveals. Any list may be old, but the first entry stays first.
+//! - A late `Acquire`, `Create` or `Set` can take the lock or a place again, until it is returned or expires. A late
+//!   `KeepAlive` only prolongs a lease. A late `Release` or `Unset` names its token or attempt, and frees no other.
+//! - The storage only confirms a copy of a worker's last write. It refuses an earlier write by its token or stamp.
+//!   Without a fence, it carries that write out again.
+//! - A wiped worker reuses attempts, and a wiped service reuses tokens. Old messages then pass for new ones, so no
+//!   safety property is claimed after a wipe.
+//!
 //! # What is decided here
 //! - The service is one node with a disk. It stands for a replicated group.
 //! - Each attempt has a number from the worker's disk. That number is its session, its GUID and its Redlock value.

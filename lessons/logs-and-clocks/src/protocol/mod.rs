@@ -40,6 +40,17 @@
 //! 5. *Backups* have all money, once and no more, if no payment stands below its receipt. That holds for every line in a log
 //!    that is sorted by Lamport times, hybrid times or vectors, as soon as the collector has the entries above it.
 //!
+//! # What ties a reply to its request
+//! - `Confirmed` answers no particular message: it says how much of the bank's log the collector has on disk. A late
+//!   one only makes the bank send entries again, and the collector skips those that it has.
+//! - `Count` repeats the time of its snapshot. The collector keeps that time on disk, and chooses a later one for each
+//!   snapshot. A late copy of `Snapshot` gets the same count, since the bank has that time on disk too.
+//! - A payment has no reply. The receiver finds a copy in its log, by the payer and the number of the payer's entry. A
+//!   refusal is not logged, so a late copy of a refused payment is accepted if the receiver's clock has caught up.
+//! - A wiped bank uses its numbers again, so the others take its new entries and payments for copies. A wiped receiver
+//!   accepts a copy again. A collector that has lost entries gets them back only when their bank next sends it
+//!   something.
+//!
 //! # What is decided here
 //! - The clocks of a bank are the stamps of its last entry, which is on disk: a restart forgets nothing.
 //! - Equal Lamport times are ordered by the numbers of the banks, as in the paper. The order is total, and the same for

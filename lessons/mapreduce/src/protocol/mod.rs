@@ -16,6 +16,21 @@
 //! All attempts at a map give the same output, so it does not matter which one a reduce fetches. All attempts at a reduce
 //! then write the same lines, each to a file of its own. A rename puts one whole such file in the place of another.
 //!
+//! # What ties a reply to its request
+//! The coordinator numbers all attempts on disk, so its restart reuses no number. `Done` and `Renamed` repeat an
+//! attempt's number. The first `Done` for a task counts, even from an attempt that was given up. `Counts` names only
+//! its map and its reduce, which is enough because all attempts at a map give the same output.
+//!
+//! `Alive` repeats how many attempts had been started at its ping, and says nothing about later ones. Pings have no
+//! number of their own, so a late `Alive` can make the coordinator repeat a task needlessly. A late `Alive` or `Done`
+//! can also count an output that is gone, until the worker answers another ping or counts as failed. Both only cost
+//! time.
+//!
+//! A late copy of `Run` repeats its attempt, unless that slot of the worker runs the same or a later one. The store
+//! applies each `Write` and `Rename` of an attempt only once. A coordinator that loses its disk and starts again reuses
+//! numbers. The job may then never end, or end without a file, but no file is wrong: each has the lines of its own
+//! reduce.
+//!
 //! # What is decided here
 //! - The coordinator keeps its state on disk. In the paper, its failure ends the job.
 //! - A worker that restarts keeps its outputs, and its answer to a ping lists them.

@@ -21,6 +21,19 @@
 //! An epoch has one leader, so two logs with the same epoch at an offset agree up to there. A follower thus deletes only
 //! records that its leader lacks. The producer's numbers keep repeats out of the log, and offsets keep them out of the database.
 //!
+//! # What ties a reply to its request
+//! - `Ack` repeats the producer's number, which is kept on disk. A late `Produce` is not appended unless its number
+//!   exceeds the log's last. A wiped producer reuses numbers, so its new records are ignored or pass for repeats.
+//! - `Records` and `Diverged` repeat the fetch's epoch and the end of its log, and count only while both are unchanged.
+//!   A late fetch counts only in its epoch, in which a follower never deletes a record that the leader has.
+//! - A view answers no particular ping or proposal: a node takes it if its version is higher. A restarted client may
+//!   thus take an old one, which costs only time and repeats. A proposal counts only for the version that it names.
+//! - `Deliver`, `Applied` and `Committed` name only an offset. That is enough, since what they say of it stays true. A
+//!   late `Apply` or `Commit` never lowers an offset. `TooFew` names nothing, and changes nothing.
+//! - A broker takes only views that name its disk. Disks' ids have no order, so the controller believes a late ping
+//!   from a lost disk, and removes the broker from the set, even if it is the last. A late fetch can then bring it back
+//!   with an empty log, but only until its next ping, and it never acts as the leader meanwhile.
+//!
 //! # What is decided here
 //! - One node stands for both Kafka's controller quorum and its group coordinator. Offsets count from 1.
 //! - A fetch is answered at once, and every write reaches the disk at once. So a broker that restarts stays in the set.

@@ -30,6 +30,17 @@
 //! 4. *Silence is news*: reports come all the time. When they stay away, something is wrong with the monitor or on the way
 //!    from it, and the operator sees that. For the same reason a lost report does no harm: the next one says it again.
 //!
+//! # What ties a reply to its request
+//! Readings of monotonic clocks do, which survive a restart and a wipe.
+//! - An answer repeats when its request was sent, and counts only while the users' entry waits for that request at that
+//!   server. A late copy of a request is carried out again: the server counts it, and writes its data, a second time.
+//! - A sample repeats when the monitor asked for it, and is kept only if it was taken after the newest one. A second
+//!   after that question it is no longer fresh: it counts as no answer, and ends no alert. A late copy of a question
+//!   is answered again, and that sample is as old as the question.
+//! - A report has no reply. The operator ignores one that is older than the newest, but cannot tell the age of any
+//!   other: a late report counts until the next, or for a second.
+//! - An order to clean up has no reply and no identity. Every copy deletes half of the data again.
+//!
 //! # What is decided here
 //! - A restart is recognised by the time at which the owner of a counter has started, and not by a smaller value: after a
 //!   restart a counter can already be larger again.

@@ -37,6 +37,18 @@
 //! argument needs that the two kinds of quorums meet, that promises and votes survive crashes,
 //! that reports are heeded, and that a ballot belongs to one proposer. The variants show what happens without.
 //!
+//! # What ties a reply to its request
+//! - A promise or a rejection names the ballot of its request, and can advance or end only that ballot. A ballot's
+//!   number is on disk before it is used, so a restart reuses none.
+//! - `Accepted` names its instance, ballot and value, and `Chosen` its instances and values. Both state facts that stay
+//!   true, so a late one does no harm, and nothing ties them to a `Learn`. Each acceptor counts once.
+//! - A late prepare or accept request is refused if a higher ballot has been promised. Otherwise it is answered as
+//!   usual, which is harmless: a ballot has one value in each instance.
+//! - An answer or a redirect repeats the client's request number, which is on the client's disk. A copy of the last
+//!   applied request gets the same answer, and an earlier request is neither applied nor answered.
+//! - A wiped proposer can reuse a ballot, and a wiped acceptor can break its promise. A wiped client reuses numbers,
+//!   and gets an old answer or none. So no safety property is claimed after a wipe.
+//!
 //! # What is decided here
 //! - A machine may be proposer, acceptor and learner in any combination; to itself it sends messages
 //!   like to others.

@@ -18,6 +18,15 @@
 //! only one request can be prepared in it. If a request was executed, a quorum was prepared for it. The quorum that begins
 //! the next view includes an honest one of those, which shows its proof. So every later view has the same request.
 //!
+//! # What ties a reply to its request
+//! - A prepare or commit names its view and request. It counts only in that view, and once for each sender. A replica's
+//!   view is on disk, so a restart never returns to an earlier one.
+//! - A view change names the view that it wants, and only each sender's highest is kept. A new view must show a quorum
+//!   of them for exactly that view. A late proposal is ignored if its view is over, or already has a proposal.
+//! - Nothing ties `Reply` or `Decided` to a request. There is only one decision, so a late one is still true, also for
+//!   a client that has restarted. A replica that has executed answers a late `Request` with the same reply.
+//! - A wiped replica may vote again in an old view, differently. It therefore counts among the f faulty ones.
+//!
 //! # What is decided here
 //! - The quorum is ⌊(n + f)/2⌋ + 1. For the paper's n = 3f + 1, that is its 2f + 1.
 //! - Signatures are not computed. No lie here needs a forged one, so every proof in a message is real. A real

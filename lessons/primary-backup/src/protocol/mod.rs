@@ -24,6 +24,19 @@
 //!    index in the log of every later server that serves first.
 //! 4. An old primary that knows nothing of this needs the confirmation of that very server in the old view, and is refused.
 //!
+//! # What ties a reply to its request
+//! - An answer repeats the client's request number, which is kept on disk and in the log. So no primary logs a late
+//!   copy of a request that it has, or of an older one. A wiped client reuses numbers: its requests are then ignored,
+//!   or get an earlier request's answer and are never carried out.
+//! - `Installed`, `Ack`, `Have` and `Fix` name their view, and count only in it. Once a member has the view's log,
+//!   that log only grows in the view, also across a restart. So a late confirmation is still true, and a repeated
+//!   `Install`, `Fix` or `Forward` overwrites nothing.
+//! - `View` and `Refuse` answer nothing in particular: a server takes a view only if its number is higher. A late ping
+//!   can make a dead server count as alive for one more dead time, but confirms only the view that it names.
+//! - `Lease` names its view, and repeats the end that was asked for, so a delay only shortens it.
+//! - `Admit` repeats the new disk's identity. All views of the old disk are over by then, so its late messages confirm
+//!   nothing. A late `NewDisk` from a disk before the present one can at worst get the server replaced.
+//!
 //! # What is decided here
 //! - A read is a record like a write, so a deposed primary cannot answer it. With leases, the primary or the
 //!   tail answers reads at once (`leases`). Only that option depends on clocks.

@@ -40,6 +40,18 @@
 //! It is not linearizable. A read during a write may return the new value, and the next read the old one. Two values
 //! can be current at the same time.
 //!
+//! # What ties a reply to its request
+//! - `Answer` and `Unknown` repeat the client's request number, which it keeps on disk. After a wipe it starts from its
+//!   clock's milliseconds. If that gives an old number, it can take an old answer for a new one.
+//! - `Written` and `Have` name the client and that number. A coordinator that restarts drops its requests, and ignores
+//!   their replies. Neither reply names its sender's disk, so it counts even if that disk is gone. `WrittenIn` names an
+//!   epoch, and counts only with confirmations of the same epoch.
+//! - `Copy` and `CompleteCopy` repeat the random number of the disk that asked. `TakenOver` repeats the vector that was
+//!   handed over. Nothing ties a `Sync` to its `Compare`, but merging an old copy does no harm.
+//! - A late copy of an `Ask` is ignored, because the server keeps each client's last number on disk. A new disk carries
+//!   it out again: a write then gets a second dot, and without epochs the confirmations of the first count for it.
+//!   Late copies of the other requests only make a server merge or show a copy once more.
+//!
 //! # What is decided here
 //! - The coordinator asks all homes and takes the first answers, as Dynamo does: a slow home then costs nothing.
 //! - A client never repeats a write: a second coordinator would take it for a second write. If a user writes the same

@@ -12,6 +12,17 @@
 //! spare with the highest priority times out first, and its advertisements hold back the others. No majority is
 //! involved, so each side of a partition gets an active module. Only one stays active once they hear each other.
 //!
+//! # What ties a reply to its request
+//! `Result` and `Busy` repeat the number of their job, which is its time of issue on the front end's clock. The last
+//! number is on disk, so none is used twice, also after a wipe if the clock has moved on. A late result shows only that
+//! its module worked after the job was issued. Nothing ties `Answer` to a request: a client just shows the last one. A
+//! late copy of a request or job is done again, which costs only work, unless it is poison.
+//!
+//! An advertisement has no number, so a late one counts as new. It restarts the spares' timers, can make an active
+//! module of lower priority yield, and draws the jobs to its sender until the next advertisement. Nothing ties
+//! `Restore` to a `Call` or a `Stop` either, so it can end a later halt with the same cause. A late `Stop` or `Drill`
+//! is obeyed again.
+//!
 //! [RFC 9568]: https://www.rfc-editor.org/rfc/rfc9568
 
 mod drill;

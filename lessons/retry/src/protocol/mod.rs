@@ -41,6 +41,18 @@
 //! Zhu, HotOS 2021). A budget keeps the load of retries below a share of the offered load, and an
 //! open breaker stops it; jitter keeps clients that failed together from returning together.
 //!
+//! # What ties a reply to its request
+//! An answer names the client, its number for the request, and the attempt. The number is on disk, so a restart reuses
+//! none. A receipt or a price counts whichever attempt it answers. A refusal counts only for the latest attempt or its
+//! hedge, and once the backup is asked, only the backup's counts. A duplicate of a refusal can end the wait for a hedge
+//! too early. No refusal proves that nothing is charged, because the network may have copied the call. So a client
+//! assumes no charge only if it has sent nothing. The backup's receipts and the log's acknowledgements name the client
+//! and the number too.
+//!
+//! A late copy of a call is answered from the ledger, unless its key has expired or the service was wiped: then it is
+//! charged again. A wiped client uses its numbers again. A new payment can then get an old one's receipt without being
+//! charged, and the backup and the log can take it for a duplicate.
+//!
 //! # What is decided here
 //! - A duplicate takes a worker as long as a first copy: what a service saves by knowing the key
 //!   is the charge, not the work of reading, checking and answering the request.

@@ -20,6 +20,21 @@
 //!    version before it reports a stop, and never obeys an older plan. A replica moves only after that report, so it
 //!    never runs on two hosts. The exception is a host that counts as lost: its replicas move without a report.
 //!
+//! # What ties a reply to its request
+//! - `Started`, `Exit`, `Done` and `Return` name an incarnation, and are ignored if it is an earlier one. A runtime
+//!   answers an old command, or a copy, with its present state. A copy of `Job` only makes the database work twice.
+//! - `Health` and `Endpoints` name their round by the kubelet's clock, which runs on through a restart and a wipe.
+//!   `Answer` repeats a number that the balancer counts on disk. `Pong` names nothing: a late one can make a worker
+//!   look ready for one more round, but never gets it killed.
+//! - `State` answers no particular `Watch`. A cache compares revisions, but forgets them in a crash. So a host also
+//!   compares the plan's version with the one on its disk. A late `Propose` fails the version check, and `Stopped`
+//!   names its instance.
+//! - `Alive` names nothing. A late one can withdraw the verdict that its host is lost, so replicas may be assigned to a
+//!   dead host until it counts as lost again.
+//! - A wipe resets incarnations, versions and the balancer's count, so old messages can pass for new. A wiped parent
+//!   forgets which children run, start or must wait. A wiped child of a supervisor reports no exit, and stays down
+//!   until it gets a new `Start`. Caches and hosts ignore a wiped store until its numbers have caught up.
+//!
 //! # What is decided here
 //! - A failed start counts as an exit. An OTP supervisor whose child fails during the first start gives up at once.
 //! - The root supervisor always uses `one_for_one`.

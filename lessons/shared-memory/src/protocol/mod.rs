@@ -23,6 +23,18 @@
 //!    and a later write chooses a larger one. The order of stamps therefore respects real time.
 //! 4. A stamp has one value, because it names its writer and no writer uses a counter twice.
 //!
+//! # What ties a reply to its request
+//! `Have` and `Stored` repeat the number of the operation, and their kind names the phase. A client counts its
+//! operations on disk, so it ignores answers to earlier ones, also after a restart. It counts each server once in a
+//! phase.
+//!
+//! A late copy of a `Query` changes nothing. A late `Store` changes only a server whose stamp is smaller, as the first
+//! copy would have. So a write may take effect after its client has crashed or given up.
+//!
+//! A client that loses its disk uses old numbers again, and can take a late answer for a new one. Answers do not name
+//! their register, so a read can then even return, and write back, the value of another register. If a server loses its
+//! disk, the answers that it has sent still count.
+//!
 //! # What is decided here
 //! - A writer keeps its last stamp on disk. After a crash, its query might miss its own unfinished write.
 //! - The paper assumes reliable channels. Here a client resends its messages, and eventually gives up.

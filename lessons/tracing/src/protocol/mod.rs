@@ -25,6 +25,15 @@
 //!    span was on the network, or waited for a paused or slow node to receive it.
 //! 4. *One decision*: whether a trace is recorded is decided where it begins. One bit of the header tells all others.
 //!
+//! # What ties a reply to its request
+//! - `Answer` repeats the number of its call. That number is random, so it does not come again after a restart or a
+//!   wipe. An answer for which nobody waits any longer is ignored.
+//! - A service recognises a copy of a request or a job by that number, and does not answer it. It remembers only its
+//!   last 64 calls, and only in memory. A later copy is carried out again: it adds a second span below the same call
+//!   or, at the first service, begins a second trace.
+//! - `Spans` has no reply. The collector recognises a copy by the span's number, while it stores that span. Its last 64
+//!   decisions are on disk. Once it has lost them, it can decide differently about the rest of a trace.
+//!
 //! # What is decided here
 //! - A call is a span at the caller and another one at the callee. A job is handed over, and nobody waits for it.
 //! - Ended spans are sent once. What is lost with them leaves a hole in the trace.

@@ -22,6 +22,19 @@
 //!
 //! The protocol blocks if the coordinator is down and all banks are prepared. Both outcomes are then possible.
 //!
+//! # What ties a reply to its request
+//! - An answer repeats the client's request number, and every other message names its transaction. Both numbers are on
+//!   disk, so a restart reuses neither.
+//! - A copy of a client's latest request gets no answer while it runs, and then its outcome. A finished audit counts
+//!   as aborted. A copy of an earlier request is ignored.
+//! - The coordinator counts each bank's reply once, and only in a phase that expects its kind. After a restart, it
+//!   counts no old votes. Other replies to it report what a bank has done, so their age does not matter.
+//! - In three-phase commit, nothing ties a bank's state to one poll. Only the bound on delays keeps it fresh enough.
+//! - A late `Prepare` is answered from the bank's log. Without a record, the bank may vote yes in a transaction that
+//!   has aborted, and stays locked until it learns that. The log also keeps a saga's messages from booking twice.
+//! - A wiped client reuses request numbers, and gets an old answer or none. A wiped coordinator reuses transaction
+//!   numbers, and a wiped bank forgets its votes and bookings. So no safety property is claimed after a wipe.
+//!
 //! # What is decided here
 //! - A locked bank votes no instead of waiting, so there are no deadlocks.
 //! - The coordinator records each client's latest request number, so that no request runs twice. The same write

@@ -29,6 +29,15 @@
 //! generals, a lieutenant cannot tell a lying commander from a lying comrade. Signed messages lift
 //! this limit (section 4).
 //!
+//! # What ties a reply to its request
+//! Nothing is answered, but every order and report names its commander, its battle and its path. A lieutenant takes
+//! one message for each path, and ignores earlier battles. A message of a later battle ends the one that he is in, even
+//! if he has not decided it. So IC1 and IC2 are promised only if a commander lets one battle end before the next.
+//!
+//! A restarted lieutenant can take a late copy for a new battle, and decide it again; he counts as faulty in it. A
+//! commander keeps his number on disk. After a wipe he counts as faulty, and the lieutenants take his orders for old
+//! ones until their numbers pass those that he used before.
+//!
 //! # What is decided here
 //! - A lieutenant does not know when the commander began. It takes the first message of a battle
 //!   as the start, which at most one `delay_max` keeps apart among the loyal, and gives the k-th

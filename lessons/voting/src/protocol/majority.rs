@@ -19,6 +19,15 @@
 //! better than R above R = 1/2, and worse below. A voter of reliability R_v makes that
 //! R_v (3R^2 - 2R^3): it has to be much better than a module (`figures`).
 //!
+//! # What ties a reply to its request
+//! Answers and outputs carry the number of their input. The client keeps that number on disk, so a restart reuses none.
+//! A voter counts one answer of each module, for the highest number that it has seen since it started. The client
+//! counts one output of each voter, for the number that it waits for. A late copy of an input is computed again, and
+//! its answer is counted only if the voter still lacks it.
+//!
+//! A wiped client uses its numbers again, so nothing is then promised. It can take an old output for a new input, and a
+//! voter ignores its inputs until their numbers pass the old ones.
+//!
 //! # What is decided here
 //! - The function is the square of the input. It stands for any: what matters is that it is
 //!   deterministic, so that modules that are right say the same.

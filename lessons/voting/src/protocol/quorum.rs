@@ -32,6 +32,16 @@
 //!    That one has executed it, and answers with its version or a later one, or is still locked,
 //!    and does not answer. So whoever has r answers knows the last update that passed.
 //!
+//! # What ties a reply to its request
+//! Every message carries the client's number for its request. That number is on disk, so a restart reuses none. In each
+//! phase a client counts one answer of each representative, and only for its current request. An answer to an earlier
+//! attempt is as good as any, since it too was given after the request began. `Execute` and `Abandon` unlock only the
+//! intention with their client and number.
+//!
+//! A late copy of `Ask` can lock a representative for a request that has ended. The client answers its `Agree` or its
+//! `Doubt` with the outcome, which unlocks it. A late `Execute` never lowers a version. A wiped client uses its numbers
+//! again, so it can count old votes for a new request, and abandon an update that has passed.
+//!
 //! # What is decided here
 //! - Gifford keeps updates in two-phase transactions on stable storage; here that is the intention,
 //!   the decision on the client's disk, and the question of a representative in doubt. A client
