@@ -25,6 +25,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The latest commits decide which lessons are tested in full.
+          fetch-depth: 21
       # A newer clippy has new warnings, and those fail the tests.
       - run: rustup toolchain install "$RUST" --profile minimal --component clippy,rustfmt && rustup default "$RUST"
       - uses: Swatinem/rust-cache@v2

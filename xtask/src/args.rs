@@ -18,7 +18,8 @@ Tasks:
   test                        run every kind of check briefly, and say what was left out
         [--core]              only the engine, the kit, five lessons, and wasm-bindgen-test: the quickest
         [--all]               every stage and every test of a feature; lints and download budgets fail it too.
-                              Raft and five lessons, chosen by the commit, are tested in full
+                              Raft and five lessons, first those that were changed last, are tested in full
+        [--lesson ID]         one lesson's native tests in full, and those of the top crate, which use it
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly
   sweep                       test every lesson, assignment and page in full, with more seeds, and play a new lesson
@@ -116,6 +117,8 @@ pub enum Stages {
     Core,
     /// Only those that need neither wasm nor a browser.
     Fast,
+    /// The native tests of one lesson, and those of the top crate.
+    Lesson(String),
     /// One, by its name.
     Only(String),
 }
@@ -264,16 +267,17 @@ fn test(options: &mut Options) -> Result<Task, String> {
         }
         stages = match option {
             _ if stages != Stages::All => {
-                return Err("`test` takes one of `--core`, `--fast` and `--only`".into());
+                return Err("`test` takes one of `--core`, `--fast`, `--lesson` and `--only`".into());
             }
             ("--core", None) => Stages::Core,
             ("--fast", None) => Stages::Fast,
+            ("--lesson", joined) => Stages::Lesson(options.value("--lesson", joined)?.to_owned()),
             ("--only", joined) => Stages::Only(options.value("--only", joined)?.to_owned()),
             (name, _) => return Err(unknown(name, "test")),
         }
     }
     let depth = depth.unwrap_or(match stages {
-        Stages::Only(_) => Depth::Full,
+        Stages::Lesson(_) | Stages::Only(_) => Depth::Full,
         Stages::All | Stages::Core | Stages::Fast => Depth::Brief,
     });
     if stages == Stages::Core && depth == Depth::Strict {

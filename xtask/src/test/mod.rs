@@ -50,6 +50,8 @@ pub struct Scope {
     depth: Depth,
     /// What gets the full numbers, unless `depth` is brief.
     turn: Turn,
+    /// The only lesson whose own native tests run, if there is one.
+    lesson: Option<String>,
 }
 
 const fn always(needs: &'static [Need]) -> (&'static [Need], Option<&'static [Need]>) {
@@ -141,7 +143,10 @@ fn needs_of(stages: &[Stage], depth: Depth) -> Vec<Need> {
 /// The error is empty because everything has already been reported.
 pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     let planned = select_stages(wanted, depth)?;
-    let scope = Scope { depth, turn: Turn::find(tree, depth)? };
+    let scope = match wanted {
+        Stages::Lesson(id) => Scope { depth, turn: Turn::of_lesson(tree, id)?, lesson: Some(id.clone()) },
+        _ => Scope { depth, turn: Turn::find(tree, depth)?, lesson: None },
+    };
     let (mut report, mut missing_tools, mut compiler) = (Report::new(depth), Vec::new(), None);
     // A single stage has no building to compare with, and a lane's stages are measured by the run that started them.
     let (begun, meter) = (Instant::now(), (planned.len() > 1).then(Meter::start));
@@ -184,6 +189,7 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     let _ = compiler.map(JoinHandle::join);
     let mut left_out = left_out(&planned, depth);
     left_out.extend((*wanted == Stages::Core).then(|| native::BEYOND_CORE.to_owned()));
+    left_out.extend(scope.lesson.as_deref().map(native::beyond_lesson));
     report.remarks.extend(meter.and_then(Meter::finish).into_iter().chain(turn));
     run::tell(&report.summary(begun.elapsed(), &left_out));
     match report.has_failed() {
@@ -212,7 +218,7 @@ fn select_stages(wanted: &Stages, depth: Depth) -> Result<Vec<Stage>, String> {
     let is_wanted = |stage: &Stage| match wanted {
         Stages::All => stage.needs(depth).is_some(),
         Stages::Core => [TESTS, IN_BROWSER].contains(&stage.name),
-        Stages::Fast => FAST.contains(&stage.name),
+        Stages::Fast | Stages::Lesson(_) => FAST.contains(&stage.name),
         // `--only` was released with this name. The template is tested as every lesson is.
         Stages::Only(name) if name == "a new lesson" => stage.name == TESTS,
         Stages::Only(name) => stage.name == name,

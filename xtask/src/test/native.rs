@@ -51,6 +51,11 @@ impl Binary {
         }
     }
 
+    /// Whether a change of this lesson alone can fail it. Only the top crate uses lessons.
+    fn depends_on(&self, lesson: &str) -> bool {
+        self.package == "netsplit" || self.package == format!("lesson-{lesson}")
+    }
+
     /// The variable that is set for it, if any.
     fn seeds_variable(&self, tree: &Tree, scope: &Scope) -> Option<&'static str> {
         let is_in_full = self.turn_name(tree).is_none_or(|name| scope.turn.has(name));
@@ -83,6 +88,11 @@ const CORE: Packages = &[
 pub const BEYOND_CORE: &str = "the native tests of the command line, the page, grading, the workshop and the build tools, \
     and of all lessons but retry, voting, Paxos, Raft and consistent hashing";
 
+/// What `--lesson` says that it has left out.
+pub fn beyond_lesson(id: &str) -> String {
+    format!("the native tests of other crates, and `node tests/e2e/run.mjs --thorough --lesson {id}`")
+}
+
 /// `cargo test` for the whole workspace.
 pub fn cargo_test(tree: &Tree) -> Command {
     cargo_test_for(tree, WORKSPACE)
@@ -113,6 +123,7 @@ pub fn core_tests(tree: &Tree, scope: &Scope) -> StageResult {
 fn run_all(tree: &Tree, packages: Packages, scope: &Scope) -> Result<StageResult, String> {
     const NO_PANIC: &str = "counting does not panic";
     let mut binaries = compile(tree, packages)?;
+    binaries.retain(|binary| scope.lesson.as_ref().is_none_or(|lesson| binary.depends_on(lesson)));
     // The largest tend to take longest.
     binaries.sort_by_key(|binary| Reverse(binary.path.metadata().map_or(0, |file| file.len())));
     let results = Mutex::new((Tally::default(), 0));
@@ -255,7 +266,7 @@ mod tests {
             ("/top/crates/kit", "netsplit-kit", "kit", ALL_SEEDS),
         ] {
             let binary = announced(folder, &format!("{package}@0.1.7"), target, true).unwrap();
-            let variable = |depth| binary.seeds_variable(&tree, &Scope { depth, turn: turn.clone() });
+            let variable = |depth| binary.seeds_variable(&tree, &Scope { depth, turn: turn.clone(), lesson: None });
             assert_eq!([Depth::Strict, Depth::Brief].map(variable), [Some(expect), None], "{package} {target}");
         }
     }

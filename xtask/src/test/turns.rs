@@ -11,7 +11,7 @@ use crate::chunks::io_error;
 use crate::run;
 use crate::tree::Tree;
 
-/// The variable that names what is tested in full, in the place of the commit's choice.
+/// The variable that names what is tested in full, in the place of the checkout's choice.
 pub const VARIABLE: &str = "NETSPLIT_IN_FULL";
 /// Its value for everything.
 const EVERYTHING: &str = "all";
@@ -20,6 +20,8 @@ const EVERYTHING: &str = "all";
 const ALWAYS: &str = "raft";
 /// How many of the other lessons are.
 const LESSONS_CHOSEN: usize = 5;
+/// A lesson counts as changed if one of so many latest commits changed it.
+const COMMITS_RECENT: &str = "20";
 
 /// The long sweeps of `tests/it`.
 pub const INTEGRATION: &str = "it";
@@ -36,19 +38,42 @@ pub enum Turn {
 }
 
 impl Turn {
-    /// What the variable names, or else what the commit chooses for `--all`. Without a commit, it is everything.
+    /// What the variable names, or else what the checkout chooses for `--all`. Without a commit, it is everything.
     pub fn find(tree: &Tree, depth: Depth) -> Result<Self, String> {
         let lessons = lessons(tree)?;
         if let Ok(names) = env::var(VARIABLE) {
             return Self::named(&names, &lessons);
         }
-        let commit = (depth == Depth::Strict).then(|| run::ask(tree.command("git").args(["rev-parse", "HEAD"])));
-        Ok(commit.flatten().map_or(Self::Everything, |commit| Self::of_commit(commit.trim(), &lessons)))
+        if depth != Depth::Strict {
+            return Ok(Self::Everything);
+        }
+        // The hash of the files, so that rewording a commit's message draws the same lessons again.
+        let Some(files) = run::ask(tree.command("git").args(["rev-parse", "HEAD^{tree}"])) else {
+            return Ok(Self::Everything);
+        };
+        let log = ["log", "--name-only", "--relative", "--format=%x00", "--max-count", COMMITS_RECENT];
+        let log = run::ask(tree.command("git").args(log)).unwrap_or_default();
+        Ok(Self::drawn(files.trim(), &log, &lessons))
     }
 
-    fn of_commit(commit: &str, lessons: &[String]) -> Self {
+    /// Only this lesson.
+    pub fn of_lesson(tree: &Tree, id: &str) -> Result<Self, String> {
+        if !lessons(tree)?.iter().any(|lesson| lesson == id) {
+            return Err(format!("there is no lesson `{id}`: write the name of a folder in lessons/"));
+        }
+        Ok(Self::Only(vec![id.to_owned()]))
+    }
+
+    /// The lessons that were changed last come first, and `hash` orders the rest. `log` has the paths that each recent
+    /// commit changed, newest first, with a zero byte between commits.
+    fn drawn(hash: &str, log: &str, lessons: &[String]) -> Self {
+        let age = |name: &str| {
+            let source = format!("lessons/{name}/src/");
+            let has_changed = |paths: &str| paths.lines().any(|path| path.starts_with(&source));
+            log.split('\0').position(has_changed).unwrap_or(usize::MAX)
+        };
         let draw = |mut names: Vec<&str>, count| {
-            names.sort_by_cached_key(|name| Sha256::digest(format!("{commit} {name}")).to_vec());
+            names.sort_by_cached_key(|name| (age(name), Sha256::digest(format!("{hash} {name}")).to_vec()));
             names.truncate(count);
             names.sort_unstable();
             Vec::from_iter(names.into_iter().map(str::to_owned))
@@ -113,7 +138,7 @@ mod tests {
     fn every_lesson_and_part_gets_its_share_of_turns() {
         const COMMITS: usize = 600;
         let lessons = all_lessons();
-        let turns = Vec::from_iter((0..COMMITS).map(|commit| Turn::of_commit(&format!("{commit:040x}"), &lessons)));
+        let turns = Vec::from_iter((0..COMMITS).map(|commit| Turn::drawn(&format!("{commit:040x}"), "", &lessons)));
         let count = |name: &str| turns.iter().filter(|turn| turn.has(name)).count();
         assert!(lessons.len() >= 30 && count(ALWAYS) == COMMITS);
         let fair = COMMITS * LESSONS_CHOSEN / (lessons.len() - 1);
@@ -130,11 +155,31 @@ mod tests {
     #[test]
     fn a_commit_always_chooses_the_same_and_the_variable_repeats_its_choice() {
         let mut lessons = all_lessons();
-        let turn = Turn::of_commit("30e4cccf", &lessons);
+        let turn = Turn::drawn("30e4cccf", "", &lessons);
         lessons.reverse();
-        assert_eq!(Turn::of_commit("30e4cccf", &lessons), turn);
+        assert_eq!(Turn::drawn("30e4cccf", "", &lessons), turn);
         assert!(turn.line().unwrap().contains(&format!("{VARIABLE}={}", turn.value())));
         assert_eq!(Turn::named(&turn.value(), &lessons), Ok(turn));
+    }
+
+    #[test]
+    fn the_lessons_whose_source_was_changed_last_come_first() {
+        let commit =
+            |lessons: &[&str]| String::from_iter(lessons.iter().map(|it| format!("lessons/{it}/src/lib.rs\n")));
+        let log =
+            [commit(&["paxos", "raft"]), "lessons/hdfs/en.md".into(), commit(&["cache", "locks", "pbft", "retry"])];
+        let log = log.join("\0") + "\0" + &commit(&["voting"]);
+        for hash in ["1", "2", "3"] {
+            let turn = Turn::drawn(hash, &log, &all_lessons()).value();
+            assert!(turn.starts_with("raft,cache,locks,paxos,pbft,retry,"), "{turn}");
+        }
+    }
+
+    #[test]
+    fn one_lesson_is_tested_in_full_only_if_it_exists() {
+        let turn = |id| Turn::of_lesson(&Tree::find().unwrap(), id).map(|turn| turn.value());
+        assert_eq!(turn("paxos"), Ok("paxos".into()));
+        assert!(turn("it").is_err_and(|problem| problem.contains("no lesson `it`")));
     }
 
     #[test]
