@@ -439,7 +439,8 @@ pub(super) struct GradeArgs {
     /// Give no points for such runs.
     #[arg(long, conflicts_with = "count_shared_runs")]
     pub ignore_shared_runs: bool,
-    /// Count all who give this ID as one student, whatever names they typed. It may be given several times.
+    /// Count all who give this ID as one student, whatever names they typed. With `A=B`, as a message gives it, count
+    /// the unmatched hand-in A for the listed student B. It may be given several times.
     #[arg(long, value_name = "ID")]
     pub same_student: Vec<String>,
     /// The seeds on which programs are checked, including A but not B.

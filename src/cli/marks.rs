@@ -79,10 +79,16 @@ pub(super) fn gradebook(args: &GradeArgs) -> Result<(Option<Gradebook>, Option<u
 pub(super) fn doubt_words(doubt: &Doubt) -> String {
     let words = doubt.in_full(lang());
     if let Some(id) = &doubt.shared_id {
-        return say!(
-            "{words}. If they are one student, give --same-student {id}. Put the right ID into the file if they are not",
-            "{words}。如果是同一名学生，请加上 --same-student {id}；否则请把正确的学号写进文件"
-        );
+        return match doubt.remedy {
+            Remedy::Roster => say!(
+                "{words}. If they are one student, give --same-student {id}. If not, add the missing student to the list, or leave out that hand-in",
+                "{words}。如果是同一名学生，请加上 --same-student {id}；否则请把缺少的学生加入名单，或去掉这份作业"
+            ),
+            _ => say!(
+                "{words}. If they are one student, give --same-student {id}. Put the right ID into the file if they are not",
+                "{words}。如果是同一名学生，请加上 --same-student {id}；否则请把正确的学号写进文件"
+            ),
+        };
     }
     match doubt.remedy {
         Remedy::Columns(_) => say!(

@@ -6,6 +6,7 @@ mod folders;
 mod given;
 mod guesses;
 mod marks;
+mod near_misses;
 mod programs;
 mod question;
 mod quirks;

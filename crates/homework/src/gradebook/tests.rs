@@ -32,7 +32,13 @@ fn rows(files: &[(&str, &str)], list: &Gradebook) -> String {
         intake.add(path, text.replace('$', LINK).as_bytes()).unwrap();
     }
     let pile = intake.finish();
-    let class = Class::new(&pile.students, &list.students, &Default::default(), Lang::En);
+    let class = Class::new(
+        &pile.students,
+        &vec![Default::default(); pile.students.len()],
+        &list.students,
+        &Default::default(),
+        Lang::En,
+    );
     if !class.doubts.is_empty() {
         return "?".to_owned();
     }

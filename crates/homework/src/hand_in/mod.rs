@@ -73,7 +73,8 @@ pub struct Doubt {
     /// Whether it concerns only some students, whose marks are withheld. The others' marks hold.
     #[doc(hidden)]
     pub is_local: bool,
-    /// An ID that stands beside several names. The teacher can settle the doubt by saying that they are one student's.
+    /// An ID that stands beside several names; or, with [`Remedy::Roster`], an unmatched hand-in and a listed student, as
+    /// `A=B`. The teacher can settle the doubt by saying that they are one student.
     #[doc(hidden)]
     pub shared_id: Option<String>,
 }

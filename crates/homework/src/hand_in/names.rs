@@ -1,8 +1,8 @@
 //! Normalises and compares students' names and IDs, allowing for word order, missing spaces and typing errors.
 
 use crate::seat::{plain_id, unsigned};
-use icu_normalizer::ComposingNormalizerBorrowed;
 use icu_normalizer::properties::CanonicalCombiningClassMapBorrowed;
+use icu_normalizer::{ComposingNormalizerBorrowed, DecomposingNormalizerBorrowed};
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -18,6 +18,24 @@ pub const COUNT_DIGITS_MAX: usize = 2;
 const CJK_START: char = '\u{2e80}';
 /// How many rotations of a name's words are tried.
 const ROTATIONS_MAX: usize = 8;
+
+/// The letters whose stroke or missing dot Unicode does not treat as an accent, each with its plain letter.
+const STROKED: [(char, char); 4] = [('đ', 'd'), ('ł', 'l'), ('ø', 'o'), ('ı', 'i')];
+/// Usual ways to write a letter, each with a common form. Passports have "ue" for ü, and in Chinese names "lv" or "lyu".
+const RESPELLINGS: [(&str, &str); 12] = [
+    ("ß", "ss"),
+    ("æ", "a"),
+    ("œ", "o"),
+    ("þ", "th"),
+    ("ð", "d"),
+    ("lyu", "lu"),
+    ("lv", "lu"),
+    ("nv", "nu"),
+    ("ae", "a"),
+    ("oe", "o"),
+    ("ue", "u"),
+    ("aa", "a"),
+];
 
 /// The text in Unicode NFC. macOS stores file names decomposed.
 pub fn composed(text: &str) -> Cow<'_, str> {
@@ -35,6 +53,19 @@ pub fn is_combining(letter: char) -> bool {
 /// Composed, in lower case, and without full-width forms.
 pub fn plain(text: &str) -> String {
     plain_id(&composed(text)).to_lowercase()
+}
+
+/// Like [`plain`], without accents. Marks of other scripts, such as Hindi's and Thai's, stay.
+pub fn without_accents(text: &str) -> String {
+    let text = plain(text);
+    let letters = DecomposingNormalizerBorrowed::new_nfd().normalize_iter(text.chars());
+    let unstroked = |letter| STROKED.iter().find(|it| it.0 == letter).map_or(letter, |it| it.1);
+    letters.filter(|letter| !('\u{300}'..='\u{36f}').contains(letter)).map(unstroked).collect()
+}
+
+/// A form that "Müller", "Mueller" and "Muller" share. So do some different names, such as "Xu" and "Xue".
+pub fn respelled(text: &str) -> String {
+    RESPELLINGS.iter().fold(without_accents(text), |text, (spelling, common)| text.replace(spelling, common))
 }
 
 /// Like [`plain`], with [`FILLERS`] replaced by spaces, so that names can be found in a path or a cell.

@@ -6,11 +6,12 @@
 use super::clues;
 use super::folders::{self, Work};
 use super::listed::{Listed, group_parts};
+use super::near::{self, NearMisses};
 use super::roster::{By, Fit, Roster, Rows};
 use crate::hand_in::names::{are_alike, with_local_part, words_of};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Doubt, Remedy, Source, Student};
-use crate::seat::{plain_id, signed, unsigned};
+use crate::seat::{plain_id, unsigned};
 use engine::i18n::{Lang, say};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,6 +38,8 @@ pub struct Author<'a> {
 pub struct Class<'a> {
     pub authors: Vec<Author<'a>>,
     pub doubts: Vec<Doubt>,
+    /// The doubts about unmatched work whose name or ID is nearly a listed student's.
+    pub near_misses: Vec<Doubt>,
     /// The indexes of the doubts in `Pile::doubts` that the roster has not settled.
     pub unsettled: BTreeSet<usize>,
     /// The rows that the work of a local doubt may belong to.
@@ -50,16 +53,27 @@ pub struct Class<'a> {
 }
 
 impl<'a> Class<'a> {
-    /// Those who only typed their names, with one of the IDs `same_students`, become one author.
-    pub fn new(students: &'a [Student], listed: &'a [Listed], same_students: &BTreeSet<String>, lang: Lang) -> Self {
+    /// Those who only typed their names, with one of the IDs `same_students`, become one author. `solved` has the tasks
+    /// that each student's hand-ins solve.
+    pub fn new(
+        students: &'a [Student],
+        solved: &[BTreeSet<&str>],
+        listed: &'a [Listed],
+        same_students: &BTreeSet<String>,
+        lang: Lang,
+    ) -> Self {
         let roster = (!listed.is_empty()).then(|| Roster::new(listed, students));
         let mut work = match_sources(students, roster.as_ref());
-        let (doubts, named_paths) = roster.map(|roster| folders::share(&roster, &mut work, lang)).unwrap_or_default();
+        let (doubts, named_paths) =
+            roster.as_ref().map(|roster| folders::share(roster, &mut work, lang)).unwrap_or_default();
+        let NearMisses { doubts: near_misses, rows: doubtful_rows, work: missed_work } =
+            roster.map(|roster| near::settle(&roster, &mut work, solved, same_students, lang)).unwrap_or_default();
         let mut class = Self {
             authors: Vec::new(),
             doubts,
+            near_misses,
             unsettled: BTreeSet::new(),
-            doubtful_rows: Rows::new(),
+            doubtful_rows,
             author_indexes: vec![Vec::new(); students.len()],
             named_paths,
             listed,
@@ -68,14 +82,14 @@ impl<'a> Class<'a> {
         // An author is keyed by roster rows (`Ok`), or without a match by the student's index (`Err`).
         let mut index_by_key = BTreeMap::<Result<Rows, usize>, usize>::new();
         let mut first_with_id = BTreeMap::new();
-        for Work { at, student, source, fit } in work {
+        for (index, Work { at, student, source, fit }) in work.into_iter().enumerate() {
             let same_id = student.signed.keys().chain(&student.ids).find(|id| same_students.contains(*id));
             let first = same_id
                 .filter(|_| student.basis == Basis::Typed)
                 .map_or(at, |id| *first_with_id.entry(id).or_insert(at));
             let is_doubtful = match fit {
                 Fit::Found(..) => false,
-                Fit::Nobody => source.doubt.is_some() && same_id.is_none(),
+                Fit::Nobody => source.doubt.is_some() && same_id.is_none() || missed_work.contains(&index),
                 Fit::Several(_) | Fit::Mixed(_) => true,
             };
             let (rows, by) = class.rows_or_doubt(student, source, fit).unzip();
@@ -127,11 +141,9 @@ impl<'a> Class<'a> {
 
     /// The first of these students, for a message.
     fn names(&self, rows: &Rows) -> String {
-        let named =
-            |row: &Listed| row.ids.first().or(row.id()).map_or_else(|| row.name.clone(), |id| signed(&row.name, id));
         rows.iter()
             .take(OTHERS_NAMED)
-            .map(|row| named(&self.listed[*row]))
+            .map(|row| self.listed[*row].full_name())
             .collect::<Vec<_>>()
             .join(self.lang.pick(", ", "、"))
     }

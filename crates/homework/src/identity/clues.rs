@@ -4,6 +4,7 @@
 //! `unsigned` splits such a typed name into the name and the ID.
 
 use super::roster::{By, Fit, Roster, Rows};
+use crate::hand_in::names::without_accents;
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Source, Student};
 use crate::seat::{plain_id, unsigned};
@@ -137,7 +138,11 @@ impl<'a> Evidence<'a> {
             Clue::AnyId => Lead::Among(roster.with_ids(&self.all_ids()), By::Id),
             Clue::TypedName => named(roster.names.with_name(unsigned(&source.typed).0)),
             Clue::IdInTypedName => among(Some(roster.search(&source.typed)).filter(|(_, by)| *by == By::Id)?),
-            Clue::PartOfName => named(roster.names.with_words(name)),
+            Clue::PartOfName => {
+                // "José García" is a part of "José García López", but may as well be "Jose Garcia".
+                let longer = Some(roster.names.with_words(name)).filter(|rows| !rows.is_empty())?;
+                named(&longer | &roster.unaccented.with_name(&without_accents(name)))
+            }
         })
     }
 

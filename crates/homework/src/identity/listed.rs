@@ -10,7 +10,7 @@ use super::name_index::NameIndex;
 use super::roster::{Rows, is_distinctive};
 use crate::hand_in::columns::{Column, bare_id, column, is_like_id, is_like_name, is_mail};
 use crate::hand_in::names::{composed, contradict, is_short_for, joined, plain, words_of};
-use crate::seat::plain_id;
+use crate::seat::{plain_id, signed};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What Moodle's worksheet says of a hand-in that its student has not submitted.
@@ -58,6 +58,11 @@ impl Listed {
     pub fn id(&self) -> Option<&String> {
         let plain = self.ids.iter().find(|id| !id.contains('@'));
         self.number.as_ref().or(plain).or(self.ids.first())
+    }
+
+    /// The name with an ID, for a message.
+    pub fn full_name(&self) -> String {
+        self.ids.first().or(self.id()).map_or_else(|| self.name.clone(), |id| signed(&self.name, id))
     }
 }
 
@@ -321,7 +326,7 @@ pub fn enrich(students: &mut [Listed], roster: &[Listed]) {
 /// The roster rows that match each student's name. A student without a full match is compared with the remaining rows
 /// by short forms, such as "Chris" for "Christopher".
 fn namesakes(students: &[Listed], roster: &[Listed]) -> Vec<Rows> {
-    let index = NameIndex::new(roster);
+    let index = NameIndex::new(roster.iter().map(|it| &it.name));
     let mut candidates: Vec<Rows> = students.iter().map(|it| index.with_name(&it.name)).collect();
     let taken: Rows = candidates.iter().flatten().copied().collect();
     for (rows, own) in candidates.iter_mut().zip(students).filter(|it| it.0.is_empty()) {

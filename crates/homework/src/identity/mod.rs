@@ -5,7 +5,8 @@
 //!    platform's file name (`intake::paths`), a table's columns, a sender, the typed name, or a folder ([`owners`]).
 //! 2. With a list ([`listed`], whose columns [`given`] helps to read), [`clues`] finds each hand-in's rows in it. The order of the clues is stated there.
 //!    [`roster`], [`name_index`] and [`groups`] look them up; `hand_in::names` says when two spellings are one name.
-//!    [`folders`] then gives the work in a folder to all rows that name it, if those are a group.
+//!    [`folders`] then gives the work in a folder to all rows that name it, if those are a group. [`near`] looks
+//!    again at what is left, for typing errors.
 //! 3. [`class`] joins the hand-ins that have the same rows.
 
 pub mod class;
@@ -16,6 +17,7 @@ pub mod given;
 mod groups;
 pub mod listed;
 mod name_index;
+mod near;
 mod owners;
 pub mod roster;
 mod students;

@@ -1,6 +1,5 @@
 //! Finds the rows of a list by a student's name, without reading the whole list.
 
-use super::listed::Listed;
 use super::roster::Rows;
 use crate::hand_in::names::{Spelling, spellings, words_of};
 use std::collections::BTreeMap;
@@ -14,14 +13,14 @@ pub struct NameIndex {
 }
 
 impl NameIndex {
-    pub fn new(listed: &[Listed]) -> Self {
+    pub fn new(names: impl Iterator<Item = impl AsRef<str>>) -> Self {
         let mut index = Self::default();
-        for (row, one) in listed.iter().enumerate() {
-            for spelling in spellings(&one.name) {
+        for (row, name) in names.enumerate() {
+            for spelling in spellings(name.as_ref()) {
                 let alike = index.spellings.entry(spelling.letters.clone()).or_default();
                 alike.push((spelling, row));
             }
-            for word in words_of(&one.name) {
+            for word in words_of(name.as_ref()) {
                 index.words.entry(word).or_default().insert(row);
             }
         }

@@ -9,7 +9,9 @@
 use super::groups::{Groups, TITLES};
 use super::listed::Listed;
 use super::name_index::NameIndex;
-use crate::hand_in::names::{Spelling, are_alike, contradict, plain, searchable, with_local_part, words, words_of};
+use crate::hand_in::names::{
+    Spelling, are_alike, contradict, plain, searchable, with_local_part, without_accents, words, words_of,
+};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Source, Student};
 use crate::intake::paths::parts as path_parts;
@@ -51,6 +53,8 @@ pub struct Roster<'a> {
     numbers: Index,
     ids: Index,
     pub names: NameIndex,
+    /// The names without their accents.
+    pub unaccented: NameIndex,
     groups: Groups,
     /// Possible groups: the cells under unknown titles in Moodle's grading worksheet.
     others: Groups,
@@ -62,7 +66,9 @@ pub struct Roster<'a> {
 
 impl<'a> Roster<'a> {
     pub fn new(listed: &'a [Listed], students: &[Student]) -> Self {
-        let mut roster = Self { listed, names: NameIndex::new(listed), ..Self::default() };
+        let names = NameIndex::new(listed.iter().map(|it| &it.name));
+        let unaccented = NameIndex::new(listed.iter().map(|it| without_accents(&it.name)));
+        let mut roster = Self { listed, names, unaccented, ..Self::default() };
         for (row, one) in listed.iter().enumerate() {
             let enter = |index: &mut Index, keys: &mut dyn Iterator<Item = String>| {
                 keys.for_each(|key| _ = index.entry(key).or_default().insert(row))
@@ -118,11 +124,14 @@ impl<'a> Roster<'a> {
         self.authors.get(members).is_none_or(|authors| authors.len() < 2)
     }
 
+    /// Whether it is Moodle's grading worksheet, whose rows are called participants. No other list has Moodle's numbers.
+    pub fn is_worksheet(&self) -> bool {
+        self.listed.iter().find(|it| !it.may_be_remark).is_some_and(|it| it.is_participant)
+    }
+
     /// Matches by the group that a platform names, or by its internal number for the student. `None` leaves the
     /// decision to other clues, as when the roster comes from another platform.
     pub fn by_number(&self, student: &Student, source: &Source, name: &str) -> Option<Fit> {
-        // Moodle's numbers appear only in its grading worksheet, whose rows are called participants.
-        let is_worksheet = self.listed.iter().find(|it| !it.may_be_remark).is_some_and(|it| it.is_participant);
         let possible_group = || {
             let may_be_group = student.basis == Basis::Moodle && self.names.with_name(name).is_empty();
             may_be_group.then(|| self.others.named(name)).flatten()
@@ -136,7 +145,7 @@ impl<'a> Roster<'a> {
         let number = student.ids.first().filter(|_| student.has_number)?;
         let rows = self.numbers.get(number).cloned().unwrap_or_default();
         let is_alike = rows.iter().any(|row| are_alike(&self.listed[*row].name, name));
-        match (student.basis, is_worksheet) {
+        match (student.basis, self.is_worksheet()) {
             // With a different name, the number may be an unlisted group's that equals a student's by chance.
             (Basis::Moodle, true) if !is_alike && !self.groups.is_empty() => Some(Fit::Nobody),
             (Basis::Moodle, true) => Some(self.checked(rows, name).unwrap_or(Fit::Nobody)),
@@ -186,7 +195,7 @@ impl<'a> Roster<'a> {
     }
 
     /// The parts of a path that can name its student, the innermost first.
-    fn own_parts<'s>(&self, source: &'s Source) -> Vec<&'s str> {
+    pub fn own_parts<'s>(&self, source: &'s Source) -> Vec<&'s str> {
         let parts: Vec<&str> = path_parts(&source.path).skip(self.shared).filter(|_| !source.is_shared).collect();
         // Where nothing shows which folders are the teacher's, only the file and its own folder count against a typed name.
         let most = if self.shared == 0 && !source.typed.is_empty() { 2 } else { parts.len() };

@@ -43,7 +43,8 @@ pub struct Rules {
     /// Whether a run earns points if it may have come with the question; `None` until the teacher has decided.
     #[doc(hidden)]
     pub counts_shared: Option<bool>,
-    /// The IDs that the teacher has said to be one student's, whatever names stand beside them.
+    /// The IDs that the teacher has said to be one student's, whatever names stand beside them. An entry
+    /// `A=B`, as a doubt gives it, says that the unmatched hand-in A is the listed student B's.
     #[doc(hidden)]
     pub same_students: Vec<String>,
     /// The tasks of the course's earlier versions that count, each with the task that has replaced it.
@@ -260,7 +261,9 @@ impl Marks {
     ) -> Self {
         let (listed, checked) = (list.unwrap_or_default(), &*rules.with_present_tasks(checked));
         let same_students = BTreeSet::from_iter(rules.same_students.iter().map(|id| plain_id(id)));
-        let mut class = Class::new(students, listed, &same_students, lang);
+        let mut solved = vec![BTreeSet::new(); students.len()];
+        checked.iter().filter(|it| it.grade.solved).for_each(|it| solved[it.student].extend(it.task.as_deref()));
+        let mut class = Class::new(students, &solved, listed, &same_students, lang);
         class.add_retyped_ids(students, checked, rules);
         let has_matched_clearly = class.doubts.is_empty();
         class.doubt_shared_ids(checked, rules);
@@ -283,6 +286,7 @@ impl Marks {
         let is_wrong_roster =
             list.is_some() && !checked.is_empty() && has_matched_clearly && all.ways.keys().all(Result::is_err);
         (all.doubts, all.unsettled) = (class.doubts, class.unsettled);
+        all.doubts.extend(class.near_misses);
         all.doubts.extend(is_wrong_roster.then(|| nobody_matches(students, lang)));
         all.doubts.extend(unclear_runs);
         all

@@ -175,10 +175,15 @@ fn toggle(ids: &UseStateHandle<Vec<String>>) -> Callback<String> {
 /// The IDs that count as one student each, with a way back.
 fn joined_students(ids: &UseStateHandle<Vec<String>>, lang: Lang) -> Html {
     let row = |id: &String| {
-        let (words, id) = (
-            say!(lang, "All who give the ID {id} count as one student.", "填写学号 {id} 的人都算作同一名学生。"),
-            id.clone(),
-        );
+        let words = match id.split_once('=') {
+            Some((given, listed)) => {
+                say!(lang, "The work of {given} counts for {listed}.", "{given} 的作业已计入 {listed} 名下。")
+            }
+            None => {
+                say!(lang, "All who give the ID {id} count as one student.", "填写学号 {id} 的人都算作同一名学生。")
+            }
+        };
+        let id = id.clone();
         html! {
             <p class="beside__row">
                 { words }

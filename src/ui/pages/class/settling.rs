@@ -14,7 +14,7 @@ pub struct Props {
     pub doubts: Vec<Doubt>,
     /// Whether the students whom no doubt concerns have their marks.
     pub has_marks: bool,
-    /// Takes an ID whose several names are one student's.
+    /// Takes the `shared_id` of a doubt that is about one student.
     pub on_same_student: Callback<String>,
     /// Reads the files again, with these columns.
     pub on_columns: Callback<Columns>,
@@ -27,11 +27,16 @@ pub fn Settling(props: &Props) -> Html {
     let notice = |doubt: &Doubt| {
         let words = &doubt.words;
         if let Some(id) = doubt.shared_id.clone() {
+            let advice = match doubt.remedy {
+                Remedy::Roster => lang.pick(
+                    "add the missing one to the list, or leave out that hand-in",
+                    "请把缺少的学生加入名单，或去掉这份作业",
+                ),
+                _ => lang.pick("put the right ID into the file", "请把正确的学号写进文件"),
+            };
             return html! {
                 <div class="notice notice--bad marks__other">
-                    <p>{ say!(lang,
-                        "{words}. If they are two students, put the right ID into the file.",
-                        "{words}。如果是两名学生，请把正确的学号写进文件。") }</p>
+                    <p>{ say!(lang, "{words}. If they are two students, {advice}.", "{words}。如果是两名学生，{advice}。") }</p>
                     <button type="button" class="btn" data-role="same-student" aria-label={say!(lang, "Same student: {id}", "是同一名学生：{id}")}
                         onclick={props.on_same_student.reform(move |_| id.clone())}>{ lang.pick("Same student", "是同一名学生") }</button>
                 </div>
