@@ -417,8 +417,8 @@ pub(super) struct GradeArgs {
     /// The title or number of the column to fill, where that is not clear.
     #[arg(long, value_name = "COLUMN", requires = "into")]
     pub column: Option<String>,
-    /// A list of the class, as CSV. Its IDs, mail addresses, groups and names are looked for in each hand-in's path,
-    /// row or sender. The gradebook of `--into` serves as one too.
+    /// A list of the class, as CSV, XLSX, ODS or HTML. Its IDs, mail addresses, groups and names are looked for in each
+    /// hand-in's path, row or sender. The gradebook of `--into` serves as one too.
     #[arg(long, value_name = "FILE")]
     pub roster: Option<PathBuf>,
     /// The title or number of a table's column of names. Give it twice for first and last name.

@@ -87,6 +87,10 @@ export default {
     assert.deepEqual(await names(), ['Sam (a7001)', 'Sam (a7002)']);
     await grade(page, namesakes);
     await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', 'Sam One,a7001\nSam Two,a7002\n'));
+    await page.locator('[data-role=drop-list]').waitFor();
+    await page.locator('[data-role=roster]').setInputFiles(await written('class.pdf', '%PDF-1.4'));
+    await page.getByRole('alert').filter({ hasText: 'class.pdf' }).waitFor();
+    assert.equal(await page.textContent('[data-role=drop-list]'), 'Do without class.csv');
     assert.deepEqual(await names(), ['Sam One', 'Sam Two']);
   },
 };

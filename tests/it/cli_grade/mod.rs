@@ -11,6 +11,7 @@ mod programs;
 mod question;
 mod quirks;
 mod quizzes;
+mod rosters;
 mod whose;
 
 use crate::common::cli::{assert_refused, program, run_with_stdin, text};

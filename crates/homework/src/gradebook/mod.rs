@@ -2,6 +2,7 @@
 
 mod filling;
 mod maximum;
+mod roster_file;
 mod sheet;
 #[cfg(test)]
 mod tests;
@@ -12,7 +13,7 @@ use crate::hand_in::Student;
 use crate::hand_in::columns::{Column, column, is_like_id, is_like_name, is_mail, is_rounded, numbered, rounded_words};
 use crate::identity::given::Given;
 use crate::identity::listed::{self, Listed};
-use crate::intake::guess_words;
+use crate::intake::{decoded, guess_words, sheets};
 use crate::marks::{Marks, Rules};
 use crate::replay::check::Checked;
 use engine::i18n::{Lang, say};
@@ -33,6 +34,7 @@ pub struct Gradebook {
     header: usize,
     /// False for a roster that begins with its first student.
     has_titles: bool,
+    is_roster: bool,
     pub(crate) students: Vec<Listed>,
     /// The rosters that were joined to it.
     rosters: Vec<Gradebook>,
@@ -44,7 +46,7 @@ impl Gradebook {
         Self::parse(bytes, false, lang)
     }
 
-    /// Reads a list of a class, as CSV with names, IDs, mail addresses or groups. It needs no titles.
+    /// Reads a list of a class, as CSV, XLSX, ODS or HTML, with names, IDs, mail addresses or groups. It needs no titles.
     pub fn read_roster(bytes: &[u8], lang: Lang) -> Result<Self, String> {
         Self::parse(bytes, true, lang)
     }
@@ -84,7 +86,17 @@ impl Gradebook {
                 "它超过 {most} MiB，不会是成绩册"
             ));
         }
-        let sheet = Sheet::read(bytes, lang)?;
+        let sheet = match sheets::read(bytes, lang) {
+            Ok(None) => Sheet::read(bytes, lang)?,
+            _ if !is_roster => {
+                return Err(say!(lang, "it is no CSV file; save it as CSV", "它不是 CSV 文件；请另存为 CSV"));
+            }
+            sheets => {
+                let mut sheet = Sheet::read(&roster_file::as_csv(sheets?.unwrap_or_default(), lang)?, lang)?;
+                sheet.guessed = decoded(bytes).and_then(|(_, guessed)| guessed);
+                sheet
+            }
+        };
         if !is_roster && !sheet.is_written_as(bytes) {
             return Err(say!(
                 lang,
@@ -93,16 +105,21 @@ impl Gradebook {
             ));
         }
         let records = &sheet.records;
-        let is_known_title = |cell: &String| column(cell).is_some_and(|kind| kind != Column::Score);
-        let is_header = |cells: &Vec<String>| (cells.len() > 1 || is_roster) && cells.iter().any(is_known_title);
+        let is_header = |cells: &Vec<String>| (cells.len() > 1 || is_roster) && roster_file::known_titles(cells) > 0;
         let header_row = records.iter().take(HEADER_ROWS_MAX).position(is_header);
         let has_id = |cells: &Vec<String>| cells.iter().any(|it| is_mail(it.trim()) || is_like_id(it));
         let is_student = |cells: &Vec<String>| {
             has_id(cells) || !records.iter().any(has_id) && cells.iter().all(|it| is_like_name(it.trim()))
         };
         let has_titles = header_row.is_some() || !is_roster || !records.first().is_some_and(is_student);
-        let book =
-            Self { header: header_row.unwrap_or(0), has_titles, sheet, students: Vec::new(), rosters: Vec::new() };
+        let book = Self {
+            header: header_row.unwrap_or(0),
+            has_titles,
+            is_roster,
+            sheet,
+            students: Vec::new(),
+            rosters: Vec::new(),
+        };
         let students = book.read_students(&Given::default());
         if students.is_empty() {
             return Err(say!(
@@ -175,6 +192,8 @@ impl Marks {
     /// Judges the hand-ins of these students. A gradebook or a roster tells whose each is.
     pub fn of(students: &[Student], checked: &[Checked], rules: &Rules, book: Option<&Gradebook>, lang: Lang) -> Self {
         let list = book.map(|book| book.students_for(&Given::of(students)));
-        Self::of_listed(students, checked, rules, list.as_deref(), lang)
+        let mut marks = Self::of_listed(students, checked, rules, list.as_deref(), lang);
+        marks.has_only_roster = book.is_some_and(|book| book.is_roster);
+        marks
     }
 }

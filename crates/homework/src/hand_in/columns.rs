@@ -31,7 +31,7 @@ const TITLES: [(Column, &str); 11] = [
         Column::Name,
         "name|fullname|student|studentname|vollständigername|nomcomplet|nombrecompleto|姓名|全名|名字|学生|学生姓名",
     ),
-    (Column::FirstName, "firstname|givenname|vorname|prénom|nombre|名"),
+    (Column::FirstName, "firstname|givenname|forename|forenames|vorname|prénom|nombre|名"),
     (Column::LastName, "lastname|surname|familyname|nachname|familienname|nom|nomdefamille|apellido|apellidos|姓|姓氏"),
     (Column::Number, "id|identifier|标识符"),
     (

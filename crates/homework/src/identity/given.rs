@@ -15,9 +15,12 @@ pub struct Given {
     names: Vec<Vec<String>>,
 }
 
-/// A number without its leading zeros, which a spreadsheet removes. Any other ID stays as it is.
-fn without_zeros(id: &str) -> &str {
-    if id.bytes().all(|it| it.is_ascii_digit()) { id.trim_start_matches('0') } else { id }
+/// A number without its leading zeros, which a spreadsheet removes, and without a registrar's suffix, as in `00412348/1`.
+/// Any other ID stays as it is.
+fn bare_number(id: &str) -> &str {
+    let number =
+        id.split_once('/').filter(|(number, suffix)| number.len() > 4 && suffix.len() == 1).map_or(id, |it| it.0);
+    if number.bytes().all(|it| it.is_ascii_digit()) { number.trim_start_matches('0') } else { id }
 }
 
 fn cells(rows: &[Vec<String>], column: usize) -> impl Iterator<Item = &str> {
@@ -25,7 +28,7 @@ fn cells(rows: &[Vec<String>], column: usize) -> impl Iterator<Item = &str> {
 }
 
 fn as_id(cell: &str) -> String {
-    without_zeros(&plain_id(&bare_id(cell))).to_owned()
+    bare_number(&plain_id(&bare_id(cell))).to_owned()
 }
 
 impl Given {
@@ -46,7 +49,7 @@ impl Given {
         let known: BTreeSet<String> = of_ids.flat_map(|column| cells(rows, column)).map(as_id).collect();
         let mails = rows.iter().flatten().map(|cell| cell.trim()).filter(|cell| is_mail(cell));
         let mails: BTreeSet<String> = mails.flat_map(with_local_part).map(plain_id).collect();
-        let wanted = self.ids.iter().filter(|id| !mails.contains(*id)).map(|id| without_zeros(id));
+        let wanted = self.ids.iter().filter(|id| !mails.contains(*id)).map(|id| bare_number(id));
         let wanted = BTreeSet::from_iter(wanted.filter(|id| !known.contains(*id)));
         let holds_ids = |column: &usize| {
             let distinct: BTreeSet<String> = cells(rows, *column).map(as_id).collect();
@@ -79,14 +82,14 @@ impl Given {
         candidates
     }
 
-    /// Gives a row each given ID that differs from its own only in leading zeros, unless another row fits too.
+    /// Gives a row each given ID that differs from its own only in leading zeros or a suffix, unless another row fits too.
     pub fn add_other_spellings(&self, students: &mut [Listed]) {
         let mut rows = BTreeMap::<String, BTreeSet<usize>>::new();
         for (row, student) in students.iter().enumerate() {
-            student.ids.iter().for_each(|id| _ = rows.entry(without_zeros(id).to_owned()).or_default().insert(row));
+            student.ids.iter().for_each(|id| _ = rows.entry(bare_number(id).to_owned()).or_default().insert(row));
         }
         for id in &self.ids {
-            if let Some(row) = rows.get(without_zeros(id)).filter(|rows| rows.len() == 1).and_then(BTreeSet::first) {
+            if let Some(row) = rows.get(bare_number(id)).filter(|rows| rows.len() == 1).and_then(BTreeSet::first) {
                 kit::add_once(&mut students[*row].ids, id.clone());
             }
         }

@@ -19,6 +19,11 @@ const DRAFT: [&str; 5] = ["Draft (", "草稿", "Entwurf", "Brouillon", "Borrador
 /// What stands for a name in a row that sums a list up.
 const SUMS: [&str; 6] = ["total", "sum", "average", "合计", "总计", "平均"];
 
+/// The last line of a list from HIS, which many German universities use.
+const HIS_END_MARK: &str = "endHISsheet";
+/// The account with which a teacher tries out a course in Canvas.
+const TEST_STUDENT: &str = "Student, Test";
+
 /// Of a longer title, the rows keep only the start.
 const TITLE_BYTES_MAX: usize = 128;
 /// A longer cell is not looked for in paths.
@@ -45,7 +50,8 @@ pub struct Listed {
     /// Whether it is a row of Moodle's worksheet.
     pub is_participant: bool,
     pub is_draft: bool,
-    /// Whether it has only a name where most rows have IDs, as "Points Possible" has. It counts once work fits it.
+    /// Whether it has only a name where most rows have IDs, as "Points Possible" has, or is Canvas's test student. It
+    /// counts once work fits it.
     pub may_be_remark: bool,
     /// Whether its group may be that of the rows below it too. Of merged cells, a spreadsheet exports only the first.
     pub may_be_merged: bool,
@@ -70,7 +76,8 @@ impl Listed {
 pub fn students(titles: &[String], records: &[Vec<String>], first: usize, given: &Given) -> Vec<Listed> {
     let (kinds, id_columns) = kinds(titles, &records[first.min(records.len())..], given);
     let parse_rows = |is_moodle| -> Vec<Listed> {
-        let rows = (first..records.len()).filter(|at| records[*at] != titles);
+        let is_end_mark = |cells: &[String]| cells.first().is_some_and(|cell| cell == HIS_END_MARK);
+        let rows = (first..records.len()).filter(|at| records[*at] != titles && !is_end_mark(&records[*at]));
         rows.filter_map(|at| parse_row(&kinds, &records[at], at, is_moodle)).collect()
     };
     let mut students = parse_rows(true);
@@ -100,6 +107,7 @@ pub fn students(titles: &[String], records: &[Vec<String>], first: usize, given:
         });
     }
     for student in &mut students {
+        student.may_be_remark |= student.name == TEST_STUDENT;
         // A platform's number stays that, even if students have typed it.
         let is_typed_number = id_columns.iter().any(|at| kinds[*at] == Some(Column::Number));
         student.number.iter().filter(|_| is_typed_number).for_each(|id| kit::add_once(&mut student.ids, id.clone()));

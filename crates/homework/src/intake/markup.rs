@@ -100,7 +100,7 @@ pub fn read_table(markup: &str, table: &mut Table<'_>) -> bool {
     let is_wide = |row: &&str| cells(row).iter().filter(|cell| !cell.is_empty()).count() > 1;
     let has_export =
         text.contains("\"netsplit\"") && !text.split(ROW_BREAK).any(|row| Header::of(&cells(row)).is_some());
-    if text.split(ROW_BREAK).filter(is_wide).nth(1).is_none() || has_export {
+    if table.plain_sheets.is_none() && (text.split(ROW_BREAK).filter(is_wide).nth(1).is_none() || has_export) {
         return false;
     }
     for sheet in text.split(TABLE_BREAK) {

@@ -18,6 +18,7 @@ pub(crate) mod paths;
 pub(crate) mod programs;
 mod reader;
 pub(crate) mod rows;
+pub(crate) mod sheets;
 mod table;
 mod text;
 mod workbook;

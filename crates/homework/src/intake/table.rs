@@ -13,6 +13,7 @@ use super::header::Header;
 use super::json_cell;
 use super::lines::{Tasks, find_hand_ins, find_hand_ins_after};
 use super::links::{links, unwrapped};
+use super::sheets::Cells;
 use crate::hand_in::columns::is_like_time;
 use crate::hand_in::label::{Label, Labeller};
 use crate::hand_in::who::Who;
@@ -49,6 +50,8 @@ pub struct Table<'a> {
     lang: Lang,
     /// The rows of the present sheet. They are read once it has ended, so that a refusal is quick.
     sheet: Vec<BufferedRow>,
+    /// If set, each sheet ends up here as it is, and is not searched for hand-ins.
+    pub plain_sheets: Option<Vec<Cells>>,
     header: Option<Header>,
     /// The rows below the header.
     pending: Vec<BufferedRow>,
@@ -83,6 +86,7 @@ impl<'a> Table<'a> {
             chosen,
             lang,
             sheet: Vec::new(),
+            plain_sheets: None,
             header: None,
             pending: Vec::new(),
             size: Size::default(),
@@ -163,6 +167,9 @@ impl<'a> Table<'a> {
     pub fn end_sheet(&mut self) {
         if self.is_too_large() {
             return;
+        }
+        if let Some(sheets) = &mut self.plain_sheets {
+            return sheets.push(self.sheet.drain(..).map(|row| row.cells).collect());
         }
         for BufferedRow { cells, is_damaged } in take(&mut self.sheet) {
             self.assign_to_part(cells, is_damaged);

@@ -57,8 +57,14 @@ pub struct Props {
     pub lang: Lang,
 }
 
-/// A gradebook or roster with its file name, or why the file could not be read. `None` until a file is chosen.
-type ClassListFile = Option<Result<Rc<(String, Gradebook)>, String>>;
+/// A gradebook or a roster that the teacher may choose.
+#[derive(Default)]
+struct ClassListFile {
+    /// The list in use, after its file's name.
+    list: Option<Rc<(String, Gradebook)>>,
+    /// Why the file that was chosen last could not be read. The list from before it stays in use.
+    refusal: Option<String>,
+}
 
 /// What the teacher has chosen beside the results.
 struct Choices {
@@ -78,8 +84,8 @@ pub fn Results(props: &Props) -> Html {
         counts_sites: use_state(|| false),
         counts_shared: use_state(|| None),
         same_students: use_state(Vec::new),
-        book: use_state(|| None),
-        roster: use_state(|| None),
+        book: use_state(ClassListFile::default),
+        roster: use_state(ClassListFile::default),
     };
     let mut rules = props.syllabus.rules(chunks::entry, props.graded.as_ref().map_or(&[], |graded| &graded.checked));
     rules.counts_sites = *choices.counts_sites;
@@ -101,7 +107,7 @@ pub fn Results(props: &Props) -> Html {
 }
 
 fn chosen_list(book: &UseStateHandle<ClassListFile>) -> Option<Rc<(String, Gradebook)>> {
-    book.as_ref()?.clone().ok()
+    book.list.clone()
 }
 
 fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>, choices: &Choices) -> Html {
@@ -210,21 +216,19 @@ fn lists_row(
     roster: &UseStateHandle<ClassListFile>,
     lang: Lang,
 ) -> Html {
-    let chosen = |list: &UseStateHandle<ClassListFile>| {
-        let setter = list.setter();
-        match &**list {
-            None => Html::default(),
-            Some(Err(why)) => html! { <p class="notice notice--bad" role="alert">{ why }</p> },
-            // `list` is the name of the file, and its contents. `guess` warns if its encoding had to be guessed.
-            Some(Ok(list)) => html! { <>
-                <button type="button" class="btn btn--quiet" data-role="drop-list" onclick={move |_| setter.set(None)}>
+    let chosen = |file: &UseStateHandle<ClassListFile>| {
+        let setter = file.setter();
+        html! { <>
+            if let Some(list) = &file.list {
+                <button type="button" class="btn btn--quiet" data-role="drop-list" onclick={move |_| setter.set(ClassListFile::default())}>
                     { say!(lang, "Do without {}", "不使用 {}", list.0) }
                 </button>
                 if let Some(guess) = list.1.guess(lang) {
                     <p class="notice" role="status">{ say!(lang, "{}: {guess}", "{}：{guess}", list.0) }</p>
                 }
-            </> },
-        }
+            }
+            if let Some(why) = &file.refusal { <p class="notice notice--bad" role="alert">{ why }</p> }
+        </> }
     };
     html! {
         <>
@@ -233,14 +237,14 @@ fn lists_row(
                     <button type="button" class="btn btn--primary" data-role="save-marks"
                         onclick={save_on_click(marked, "marks.csv", |marked| marked.marks.csv())}>{ lang.pick("Download the marks", "下载成绩") }</button>
                 }
-                { chooser(lang.pick("Fill a gradebook…", "填入成绩册……"), "gradebook", &class_list_reader(book.setter(), Gradebook::read, lang)) }
-                { chooser(lang.pick("Choose a roster…", "选择名单……"), "roster", &class_list_reader(roster.setter(), Gradebook::read_roster, lang)) }
+                { chooser(lang.pick("Fill a gradebook…", "填入成绩册……"), "gradebook", &class_list_reader(book.clone(), Gradebook::read, lang)) }
+                { chooser(lang.pick("Choose a roster…", "选择名单……"), "roster", &class_list_reader(roster.clone(), Gradebook::read_roster, lang)) }
                 { chosen(book) }
                 { chosen(roster) }
             </div>
             <p class="quiet">{ lang.pick(
-                "The marks are unscaled: one point for each task. A gradebook is your platform's export, and a roster any list of the class, both as CSV.",
-                "以上成绩未换算：每个任务 1 分。成绩册指学习平台导出的文件，名单指任何一份全班名单，都须是 CSV 格式。",
+                "The marks are unscaled: one point for each task. A gradebook is your platform's export as CSV. A roster is any list of the class, as CSV, XLSX, ODS or HTML.",
+                "以上成绩未换算：每个任务 1 分。成绩册指学习平台导出的 CSV 文件。名单指任何一份全班名单，可以是 CSV、XLSX、ODS 或 HTML 格式。",
             ) }</p>
         </>
     }
@@ -271,7 +275,7 @@ fn grades_csv(marked: &MarkedClass) -> String {
 }
 
 fn class_list_reader(
-    book: UseStateSetter<ClassListFile>,
+    book: UseStateHandle<ClassListFile>,
     read: fn(&[u8], Lang) -> Result<Gradebook, String>,
     lang: Lang,
 ) -> Callback<Vec<File>> {
@@ -282,9 +286,13 @@ fn class_list_reader(
         let (book, lab) = (book.clone(), LabStrings::of(lang));
         spawn_local(async move {
             let bytes = files::bytes(&file, 0).await.ok_or_else(|| lab.grade_unread.to_owned());
-            let read = bytes.and_then(|bytes| read(&bytes, lang));
-            let read = read.map_err(|why| format!("{}{}{why}", file.name(), lab.colon));
-            book.set(Some(read.map(|read| Rc::new((file.name(), read)))));
+            book.set(match bytes.and_then(|bytes| read(&bytes, lang)) {
+                Ok(list) => ClassListFile { list: Some(Rc::new((file.name(), list))), refusal: None },
+                Err(why) => ClassListFile {
+                    list: book.list.clone(),
+                    refusal: Some(format!("{}{}{why}", file.name(), lab.colon)),
+                },
+            });
         });
     })
 }
