@@ -96,6 +96,12 @@ super::tables! {
     accepts_earlier_note: "Grade everybody with this new link, whichever version they passed.", "无论学生完成的是哪个版本，都请用这个新链接批改。";
     accepts_shared_seeds: "That version had no own seeds, so a copied link still earns its point.", "那个版本没有各自的种子，所以抄来的链接仍会得分。";
     refuses_earlier_note: "Students who passed that version must pass again.", "已通过那个版本的学生需要重做。";
+    dropped_tasks: "Tasks that were in the version that you handed out, but are not in this one: {0}. With the new link, students who solved them get no points for them.",
+        "已发出的版本中有 {0} 个任务不在这个版本里。用新链接批改时，完成了这些任务的学生得不到相应的分数。";
+    has_successor: "You have since handed out a newer version of this course. A link that you make here lacks its changes, so what students did for that version may not count.",
+        "你后来又发出了这门课程的新版本。在这里生成的链接不含那些改动，学生为新版本完成的作业可能不计分。";
+    edit_successor: "Edit the newest version", "编辑最新版本";
+    older_versions: "Older versions ({0})", "较早的版本（{0}）";
     kept_as_draft: "This course is saved under “My courses” as a draft. Once you copy or open its link, or download its package, that version is kept for grading.",
         "这门课程已作为草稿保存在“我的课程”中。复制或打开链接、下载课件包之后，该版本会保留下来，供批改使用。";
     kept_as_final: "This version is saved under “My courses”, for grading. A further change begins a new draft, with a new link.",

@@ -25,8 +25,11 @@ const DELIVERED = 'delivered';
 /** A task that has not arrived must not be lost because an LMS changes the package's address. */
 const ANY_ACTIVITY = '*';
 
-/** In the place of a task's name, in a copy from before 0.1.6: that copy has been taken over. */
+/** In the place of a task's name, in the copy of an earlier release or package: that copy has been taken over. */
 const MIGRATED = 'migrated';
+
+/** In the place of a task's name, under a prefix that edits of the course share: the prefix of the version launched last. */
+const LATEST = 'latest';
 
 /** A course's query without the teacher's own words, which may change between uploads of one piece of homework. */
 function withoutWords(/** @type {string} */ query) {
@@ -51,6 +54,8 @@ export class Ledger {
 
   #lms;
   #tasks;
+  /** The tasks, and the quizzes of earlier packages whose passes count for them. */
+  #counted;
   #student;
   #storage;
   #prefix;
@@ -85,15 +90,21 @@ export class Ledger {
     this.#isNamedForGood = revision !== undefined;
     this.#lms = lms;
     this.#tasks = tasks;
+    this.#counted = [...tasks, ...Object.keys(earlierTasks)];
     this.#student = lms.get('cmi.core.student_id');
     this.#storage = storage;
     this.#prefix = prefixOf(withoutWords(query));
     for (const earlier of [plainQuery, plainQuery.replace(/\bdo=[^&]*&/, '')]) this.#migrate(prefixOf(earlier));
+    this.#migrateReplacedPackage(query);
     const text = lms.get('cmi.suspend_data');
     this.solved = resumed(text);
-    for (const [earlier, task] of Object.entries(earlierTasks)) {
-      if (this.solved.has(earlier) && !this.solved.has(task)) this.solved.set(task, '');
-    }
+    const passedEarlier = Object.keys(earlierTasks).filter((task) => this.solved.has(task));
+    const creditEarlier = () => {
+      for (const [earlier, task] of Object.entries(earlierTasks)) {
+        if (this.solved.has(earlier) && !this.solved.has(task)) this.solved.set(task, '');
+      }
+    };
+    creditEarlier();
     const [, hash, base, free] = LAYOUT.exec(text) ?? [];
     const isLaidOut = hash === hashed(tasks.join());
     // Without a layout the runs were appended. Moodle's count leaves out those that were lost, so any may lie behind it.
@@ -101,13 +112,14 @@ export class Ledger {
     const used = Math.max(this.#slots() + lost, Number(free ?? 0));
     this.#base = isLaidOut ? Number(base) : used;
     this.#free = Math.max(used, this.#base + tasks.length);
-    this.#confirmed = new Set(isLaidOut ? this.solved.keys() : []);
+    this.#confirmed = new Set(isLaidOut ? this.solved.keys() : passedEarlier);
     // A teacher has deleted the attempt, or a new one begins: what the LMS once had must not come back.
     const isFresh = text === '' && ['', 'not attempted', 'browsed'].includes(lms.get('cmi.core.lesson_status')) && hasCredit(lms);
     this.#isReadOnly = text === '' && !hasCredit(lms) && this.#onceDelivered().some((task) => !this.#isOfOtherActivity(task));
     if (isFresh) this.#forgetDelivered();
     else if (hasCredit(lms)) this.#noteDelivered([...this.solved.keys()]);
     this.merge();
+    creditEarlier();
     for (const task of tasks.filter((task) => this.solved.has(task) && !this.#stored(task))) this.#copy(task);
   }
 
@@ -139,7 +151,7 @@ export class Ledger {
 
   /** Takes in what other tabs and earlier visits left in the browser. Says whether any of it was new. */
   merge() {
-    const added = this.#tasks.filter((task) => {
+    const added = this.#counted.filter((task) => {
       const [, run, place] = COPY.exec(this.#stored(task) ?? '/') ?? [];
       if (run === undefined || this.#isOfOtherActivity(task)) return false;
       const isNew = this.#add(task, run);
@@ -183,7 +195,8 @@ export class Ledger {
     this.merge();
     const runs = this.#unconfirmed().filter((task) => this.solved.get(task));
     for (const task of runs) {
-      if (this.#length(task) === 1 || this.#isPlaced(task)) continue;
+      const hasOwnSlot = this.#tasks.includes(task) && this.#length(task) === 1;
+      if (hasOwnSlot || this.#isPlaced(task)) continue;
       this.#places.set(task, this.#end());
       this.#copy(task);
     }
@@ -258,7 +271,7 @@ export class Ledger {
   }
 
   #unconfirmed() {
-    return this.#tasks.filter((task) => this.solved.has(task) && !this.#confirmed.has(task));
+    return this.#counted.filter((task) => this.solved.has(task) && !this.#confirmed.has(task));
   }
 
   #slots() {
@@ -294,10 +307,27 @@ export class Ledger {
     return `${prefix}.${task}.${this.#student}`;
   }
 
-  /** Takes over the copy that an earlier release keyed by the whole query. It stays, since that release's package may too. */
+  /**
+   * Takes over the copy of the package that this one replaces, which may have work that never reached the LMS. Moodle's
+   * path shows which package that is. Elsewhere it is one that differs only in what this course's `was` keys say.
+   * @param {string} query
+   */
+  #migrateReplacedPackage(query) {
+    const values = new URLSearchParams(query);
+    const unedited = withoutWords(query).split('&').filter((pair) => !/^(quiz|own|was|was-own|v)=/.test(pair)).join('&');
+    const shared = (/** @type {string} */ own) => prefixOf(`${this.#isNamedForGood ? this.#activity : unedited} ${own}`);
+    const own = values.get('own') ?? '-';
+    if (this.#isNamedForGood || values.has('was') || values.has('was-own')) {
+      const latest = this.#stored(LATEST, shared(own)) ?? this.#stored(LATEST, shared(values.get('was-own') ?? own));
+      if (latest) this.#migrate(latest);
+    }
+    this.#note(LATEST, this.#prefix, shared(own));
+  }
+
+  /** Takes over the copy under another prefix. It stays, since the package that made it may too. */
   #migrate(/** @type {string} */ prefix) {
     if (prefix === this.#prefix || this.#stored(MIGRATED, prefix)) return;
-    const tasks = this.#tasks.filter((task) => this.#stored(task, prefix) !== null);
+    const tasks = this.#counted.filter((task) => this.#stored(task, prefix) !== null);
     if (tasks.length === 0) return;
     try {
       for (const name of [DELIVERED, ...tasks.map((task) => `${task}@`)]) {
@@ -325,10 +355,10 @@ export class Ledger {
    * @param {string} name
    * @param {string} text
    */
-  #note(name, text) {
+  #note(name, text, prefix = this.#prefix) {
     try {
-      if (!text) this.#storage().removeItem(this.#key(name));
-      else if (this.#student) this.#storage().setItem(this.#key(name), text);
+      if (!text) this.#storage().removeItem(this.#key(name, prefix));
+      else if (this.#student) this.#storage().setItem(this.#key(name, prefix), text);
     } catch {
       // Without storage there is no copy to forget.
     }

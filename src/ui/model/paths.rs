@@ -1,6 +1,6 @@
 //! Short selections of lessons, each for one kind of reader.
 
-use super::teach::View;
+use super::teach::new_course_address;
 use crate::homework::course::{Chosen, Course};
 use crate::i18n::{Lang, Text};
 use crate::lessons::stories;
@@ -39,7 +39,7 @@ impl Path {
 
     /// The address at which a teacher edits its course.
     pub fn course_hash(&self, lang: Lang) -> String {
-        View::Editor.address(&self.course(lang).query())
+        new_course_address(&self.course(lang).query())
     }
 
     /// A course of its lessons, with all their tasks, for a teacher to edit.

@@ -90,7 +90,7 @@ export default {
   },
 
   async 'a course stays as it was handed out, however its link was taken, and Grade chooses it only if it is the only one'(visits) {
-    const page = await withStored(visits, {}, '#/teach?l=locks&v=1');
+    const page = await withStored(visits, {}, '#/teach?new=1&l=locks&v=1');
     const link = page.getByRole('link', { name: 'Open the course' });
     const ways = {
       middle: () => link.dispatchEvent('auxclick', { button: 1 }),
@@ -108,6 +108,7 @@ export default {
     }
     await toView(page, 'courses');
     assert.deepEqual(await names(page), Object.keys(ways).reverse());
+    assert.equal(await page.locator('.my-courses li b:visible').count(), 2, 'older versions are folded');
     const dates = () => page.locator('.my-courses__date').allTextContents();
     assert.deepEqual(await dates(), ['Draft · changed today', ...Array(5).fill('Handed out today')]);
     await page.evaluate(() => {
@@ -117,9 +118,46 @@ export default {
     await inRow(page, 'draft', 'Copy the link').click();
     assert.equal(await page.evaluate(() => window.copied), `${visits.address}#/course?l=locks&title=draft&v=1`);
     assert.deepEqual(await dates(), [...Array(5).fill('Handed out today'), 'Handed out on 12 January 2020']);
+    await page.getByText('Older versions (5)').click();
+    assert.deepEqual(await findings(page), []);
+    await inRow(page, 'menu', 'Edit').click();
+    await page.getByRole('link', { name: 'Edit the newest version' }).click();
+    await page.locator('[data-role=successor]').waitFor({ state: 'detached' });
+    assert.equal(await page.inputValue('[data-role=title]'), 'draft');
 
-    await afresh(page, '#/teach?l=locks&v=1');
+    await afresh(page, '#/teach?new=1&l=locks&v=1');
     await checkChoiceOfGrade(page);
+  },
+
+  async "on another computer, an edit of a course's link keeps its seeds and says what it voids"(visits) {
+    const page = await withStored(visits, {}, '#/teach?own=94056b9a599a&l=raft:two-terms,two-leaders&v=1');
+    const ownSeeds = page.locator('[data-role=own]');
+    await ownSeeds.uncheck();
+    await ownSeeds.check();
+    assert.match(await page.inputValue('[data-role=course-link]'), /[?&]own=94056b9a599a/);
+    await page.locator('[data-choice=two-leaders]').uncheck();
+    await page.locator('[data-role=dropped-tasks]', { hasText: 'not in this one: 1.' }).waitFor();
+
+    await afresh(page, '#/teach?l=raft:two-terms&v=1');
+    await ownSeeds.check();
+    assert.ok(await page.isChecked('[data-role=accept-earlier]'));
+    await page.locator('[aria-live]', { hasText: 'Grade everybody with this new link' }).waitFor({ state: 'attached' });
+
+    await afresh(page, '#/teach?new=1&l=raft:two-terms&v=1');
+    await ownSeeds.check();
+    await page.getByText('as a draft').waitFor();
+    assert.doesNotMatch(await page.inputValue('[data-role=course-link]'), /was-own/);
+  },
+
+  async 'a student who changes their ID is first told what becomes of their work'(visits) {
+    const page = await withStored(visits, {}, '#/course?own=0a1b&l=raft:two-terms&v=1');
+    for (const id of ['s1', 's2']) {
+      await page.fill('[data-role=id]', id);
+      await page.keyboard.press('Enter');
+      await page.locator('[data-role=id-given]', { hasText: id }).getByRole('button').click();
+      await page.getByText(`enter ${id} again to get it back`).waitFor();
+      assert.equal(await page.inputValue('[data-role=id]:focus'), id);
+    }
   },
 
   async 'another tab changes neither the lecture nor the story in the editor'(visits) {
@@ -167,7 +205,7 @@ export default {
   },
 
   async 'the course editor reads no story while one types, and says when a platform may refuse its link'(visits) {
-    const page = await withStored(visits, OF_0_1_6, '#/teach?l=locks&v=1');
+    const page = await withStored(visits, OF_0_1_6, '#/teach?new=1&l=locks&v=1');
     await page.getByRole('checkbox', { name: /Week 3: 重试/ }).check();
     await page.locator('[data-role=title]').click();
     await page.evaluate(() => {

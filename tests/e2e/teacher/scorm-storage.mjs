@@ -98,6 +98,25 @@ export default {
     }
   },
 
+  'unsent work arrives after the teacher has edited a quiz, and does not outlast a reset'() {
+    const sent = { query: 'own=k&quiz=raft:a.20&l=raft&v=2', tasks: ['raft/a', 'raft/quiz-a'] };
+    const edited = { query: 'own=k&quiz=raft:b.20&was=raft:a.20&l=raft&v=3', tasks: ['raft/a', 'raft/quiz-b'], earlierTasks: { 'raft/quiz-a': 'raft/quiz-b' } };
+    const runs = { 'raft/a': runOf(80, 1), 'raft/quiz-a': runOf(60, 2) };
+    for (const paths of [['', ''], [1, 2].map((upload) => `/pluginfile.php/7/mod_scorm/content/${upload}/index.html`)]) {
+      const [tracks, storage] = [attempt(), browser()];
+      const tab = launch(tracks, storage, { course: sent, path: paths[0] });
+      tab.isOffline = true;
+      for (const task of sent.tasks) tab.solve(task, runs[task]);
+      const later = (tracks, course = edited) => launch(tracks, storage, { course, path: paths[1] }).ledger;
+      assert.equal(later(attempt(), { ...edited, query: edited.query.replace('own=k', 'own=other') }).count, 0);
+      later(tracks).delivered();
+      assert.equal(tracks['cmi.core.score.raw'], '100');
+      assert.deepEqual(runsIn(tracks), lines(runs, sent.tasks));
+      assert.equal(later(tracks).hasNews, false);
+      assert.equal(later(attempt()).count, 0);
+    }
+  },
+
   'a preview after a reset brings nothing back'() {
     const [storage, reset] = [browser(), attempt({ 'cmi.core.lesson_mode': 'browse' })];
     const tab = launch(attempt(), storage);

@@ -1,5 +1,5 @@
-//! When the documents of a list were changed and handed out, and which one a draft continues. A date has a key of its own, so that earlier releases still read
-//! the document. If the browser refuses a date, the document goes without.
+//! When the documents of a list were changed and handed out, and which one each continues. A date has a key of its own,
+//! so that earlier releases still read the document. If the browser refuses a date, the document goes without.
 
 use super::{Documents, Id, Slot};
 
@@ -8,7 +8,7 @@ use super::{Documents, Id, Slot};
 pub struct Dates {
     pub changed_ms: Option<u64>,
     pub handed_out_ms: Option<u64>,
-    /// For a draft, the final entry whose edit it is.
+    /// The final entry whose edit it is.
     pub based_on: Option<Slot>,
 }
 
@@ -47,7 +47,7 @@ impl Documents {
     }
 
     pub fn mark_handed_out(&self, id: &Id) {
-        self.set_dates(id, Dates { handed_out_ms: Some(self.now_ms()), based_on: None, ..self.dates(id) });
+        self.set_dates(id, Dates { handed_out_ms: Some(self.now_ms()), ..self.dates(id) });
     }
 
     /// Removes the dates of a slot that is empty, since a new document may take it.

@@ -6,6 +6,7 @@ pub mod links;
 pub mod revision;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
+pub mod versions;
 
 use super::documents::bin::Binned;
 use super::documents::dates::Dates;

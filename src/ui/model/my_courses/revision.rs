@@ -2,9 +2,11 @@
 
 use super::document::read_course;
 use super::links::SavedLinks;
+use super::versions::newer_version;
 use crate::homework::earlier::Earlier;
 use crate::homework::syllabus::Syllabus;
-use crate::ui::model::documents::Documents;
+use crate::lessons::Entry;
+use crate::ui::model::documents::{Documents, List};
 
 /// The course in the editor, beside its version that students have.
 pub struct Revision<'a> {
@@ -29,6 +31,19 @@ impl<'a> Revision<'a> {
     pub fn affects_passes(&self) -> bool {
         let earlier = self.edited.clone().accepting(&self.sent).earlier;
         !earlier.quizzes.is_empty() || earlier.has_shared_seeds()
+    }
+
+    /// How many tasks of the sent version earn no point in the edit. A replaced quiz is the teacher's choice instead.
+    pub fn dropped_tasks(&self, find: fn(&str) -> Option<&'static Entry>) -> usize {
+        let rules = self.edited.clone().accepting(&self.sent).rules(find, &[]);
+        let is_dropped = |task: &&String| !rules.tasks.contains(task) && !rules.earlier_tasks.contains_key(*task);
+        self.sent.rules(find, &[]).tasks.iter().filter(is_dropped).count()
+    }
+
+    /// The query of the version that has replaced the sent one.
+    pub fn successor(&self, documents: &Documents) -> Option<String> {
+        let sent = SavedLinks::courses(documents).sent_version(&self.edited.query())?;
+        documents.get(&List::Courses.id(newer_version(documents, documents.find(List::Courses, &sent)?)?))
     }
 
     /// The course after the teacher's choice.

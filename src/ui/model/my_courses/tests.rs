@@ -265,6 +265,32 @@ fn a_backup_keeps_dates_numbering_and_what_a_draft_is_based_on() {
 }
 
 #[test]
+fn older_versions_fold_under_the_newest_and_their_edits_know_it() {
+    let browser = Browser::default();
+    let page = browser.open();
+    let links = SavedLinks::courses(&page);
+    let [first, second, next_week, draft] =
+        ["l=raft:two-terms,two-leaders&v=1", "l=raft:two-terms&v=1", "l=retry&v=1", "l=raft:two-leaders&title=A&v=1"];
+    links.hand_out(first);
+    for (before, after) in [(first, second), (second, next_week)] {
+        links.save_edit(before, after);
+        links.hand_out(after);
+    }
+    links.save_edit(first, draft);
+    let moved = Browser::default().open();
+    MyCourses::new(&moved, EN).restore(&MyCourses::new(&page, EN).export()).unwrap();
+    for documents in [&page, &moved] {
+        assert_eq!(super::versions::folded(documents), [(1, vec![0]), (2, vec![]), (3, vec![])]);
+        for (query, successor, dropped) in [(first, Some(second), 0), (draft, Some(second), 1), (second, None, 0)] {
+            let course = read_course(query).unwrap();
+            let revision = super::revision::Revision::of(&course, documents).unwrap();
+            assert_eq!(revision.successor(documents).as_deref(), successor, "{query}");
+            assert_eq!(revision.dropped_tasks(crate::lessons::find), dropped, "{query}");
+        }
+    }
+}
+
+#[test]
 fn a_copy_of_a_course_asks_for_new_passes_or_says_that_old_ones_count() {
     for (course, copy, news) in [
         ("own=old&quiz=raft:a.20&was=raft:b.20&l=raft&v=3", "own=new&quiz=raft:a.20&l=raft&title=", "pass it anew"),

@@ -1,5 +1,6 @@
 //! The editor's panel, which stays in sight: the course's link, its estimated time, and the other ways to hand it out.
 
+use super::earlier_work::{earlier_passes, warnings};
 use super::edited_course::Editing;
 use super::fields::{TOO_LONG, is_too_long};
 use super::lesson_editor::withheld_stories;
@@ -7,9 +8,7 @@ use super::my_courses::summary::course_details;
 use super::workload::Workload;
 use crate::i18n::Lang;
 use crate::strings::{CourseStrings, LabStrings, Strings};
-use crate::ui::browser::documents::documents;
 use crate::ui::browser::{classroom_url, site_url};
-use crate::ui::model::my_courses::revision::Revision;
 use crate::ui::model::route::Page;
 use crate::ui::model::teach::View;
 use crate::ui::site::manual::manual_link;
@@ -20,24 +19,6 @@ use yew::prelude::*;
 /// Where students open a course.
 pub fn course_hash(query: &str) -> String {
     format!("#/{}?{query}", Page::Course.name())
-}
-
-/// The choice whether passes of the version that was handed out count, if the edit would void any.
-fn earlier_passes(Editing { course, accept_earlier, .. }: &Editing, lang: Lang) -> Option<Html> {
-    let strings = CourseStrings::of(lang);
-    let checked = Revision::of(&course.syllabus, documents()).filter(Revision::affects_passes)?.accepts_earlier();
-    Some(html! {
-        <div>
-            <label class="check">
-                <input type="checkbox" {checked} onchange={accept_earlier.reform(move |_| !checked)} data-role="accept-earlier" />
-                <span>{ strings.accepts_earlier }</span>
-            </label>
-            <p class="field__help" role="status">
-                { if checked { strings.accepts_earlier_note } else { strings.refuses_earlier_note } }
-                if course.syllabus.earlier.has_shared_seeds() { { " " }{ strings.accepts_shared_seeds } }
-            </p>
-        </div>
-    })
 }
 
 /// `package` is the button that saves the course for an LMS.
@@ -67,6 +48,7 @@ pub fn panel(editing: &Editing, workload: &Workload, package: Html, lang: Lang) 
             </section>
             if has_link {
                 <div class="beside__list teach__more">
+                    { warnings(syllabus, lang) }
                     { earlier_passes(editing, lang) }
                     <HandOut class="beside__list" on_taken={hand_out}>
                         <textarea readonly=true rows="2" aria-label={lab.teach_result} value={address} data-role="course-link" />

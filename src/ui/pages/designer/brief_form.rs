@@ -16,6 +16,7 @@ use crate::ui::browser::{classroom_url, resume, site_url};
 use crate::ui::model::design::asked::brief_query;
 use crate::ui::model::design::brief_draft::{BriefDraft, NUMBERS, is_limit};
 use crate::ui::model::documents::List;
+use crate::ui::model::teach::new_course_address;
 use crate::ui::site::share::CopyField;
 use crate::ui::widgets::hand_out::HandOut;
 use gloo_timers::callback::Timeout;
@@ -257,7 +258,7 @@ fn links(level: Level, draft: &BriefDraft, lang: Lang) -> Html {
             { classroom_url::note(Strings::of(lang), &text) }
             <div class="fields__end">
                 <a class="btn btn--primary" data-role="try" href={hash}>{ lang.pick("Try it", "试玩") }</a>
-                <a class="btn" data-role="set" href={course.map(|it| format!("#/teach?{}", it.query()))}>{ lang.pick("Set it in a new course", "布置到新的课程") }</a>
+                <a class="btn" data-role="set" href={course.map(|it| new_course_address(&it.query()))}>{ lang.pick("Set it in a new course", "布置到新的课程") }</a>
             </div>
             <CopyField label={lang.pick("The link of this brief", "这份委托的链接")} {text} rows=2 />
             <p class="quiet">{ note }</p>

@@ -17,6 +17,7 @@ use crate::ui::model::my_story::library::full;
 use crate::ui::model::my_story::{MOMENTS_MAX, Moment, Story, TITLE_CHARS_MAX, editor_address, presenting_address};
 use crate::ui::model::route::{asked, asks_my_story};
 use crate::ui::model::sharer_note::plain_line;
+use crate::ui::model::teach::new_course_address;
 use crate::ui::site::my_story::{asked_slot, library};
 use crate::ui::site::share::CopyField;
 use crate::ui::widgets::dialog::Dialog;
@@ -175,7 +176,7 @@ fn sharing(story: &Story, lang: Lang) -> Html {
                 <CopyField label={strings.link} text={classroom_url::for_others(&site) + &hash} />
                 { classroom_url::note(Strings::of(lang), &format!("{site}{hash}")) }
                 if let Some(course) = course {
-                    <p><a class="btn" href={format!("#/teach?{}", course.query())}>{ strings.to_course }</a></p>
+                    <p><a class="btn" href={new_course_address(&course.query())}>{ strings.to_course }</a></p>
                 } else {
                     <p class="quiet">{ strings.course_long }</p>
                 }

@@ -13,11 +13,12 @@ use crate::strings::{CourseStrings, LabStrings, StoryStrings};
 use crate::ui::browser::documents::documents;
 use crate::ui::browser::focus::come_to;
 use crate::ui::browser::storage::use_other_tabs;
+use crate::ui::model::documents::Slot;
 use crate::ui::model::documents::bin::Binned;
 use crate::ui::model::my_courses::document::Kind;
-use crate::ui::model::my_courses::{Item, MyCourses, distinct_names};
+use crate::ui::model::my_courses::{MyCourses, distinct_names, versions};
 use crate::ui::model::paths::{PATHS, Path};
-use crate::ui::model::teach::View;
+use crate::ui::model::teach::{View, new_course_address};
 use crate::ui::widgets::bin::{BinAct, bin};
 use crate::ui::widgets::dropdown::Dropdown;
 use row::Row;
@@ -87,14 +88,34 @@ pub fn CourseList(props: &Props) -> Html {
 /// The documents of one kind, the newest first.
 fn list(kind: Kind, set_outcome: &UseStateSetter<Outcome>, lang: Lang) -> Html {
     let items = mine(lang).items(kind);
-    let row = |(item, name): (&Item, String)| {
-        html! { <Row key={item.slot} item={item.clone()} {name} dates={mine(lang).dates(item)} set_outcome={set_outcome.clone()} {lang} /> }
+    let names = distinct_names(&items, lang);
+    let row = |slot| {
+        let (item, name) = items.iter().zip(&names).find(|(item, _)| item.slot == slot)?;
+        Some(
+            html! { <Row key={slot} item={item.clone()} name={name.clone()} dates={mine(lang).dates(item)} set_outcome={set_outcome.clone()} {lang} /> },
+        )
+    };
+    let with_older =
+        |(slot, older): (Slot, Vec<Slot>)| {
+            let folded = (!older.is_empty()).then(|| html! {
+            <li key={format!("before {slot}")} class="my-courses__older">
+                <details>
+                    <summary>{ fill(CourseStrings::of(lang).older_versions, &[&older.len().to_string()]) }</summary>
+                    <ul class="my-courses__list">{ for older.iter().rev().copied().filter_map(row) }</ul>
+                </details>
+            </li>
+        });
+            row(slot).into_iter().chain(folded)
+        };
+    let listed = match kind {
+        Kind::Course => versions::folded(documents()),
+        _ => items.iter().map(|item| (item.slot, Vec::new())).collect(),
     };
     html! {
         if !items.is_empty() {
             <section>
                 <h2>{ kind.plural(lang) }</h2>
-                <ul class="my-courses__list">{ for items.iter().zip(distinct_names(&items, lang)).rev().map(row) }</ul>
+                <ul class="my-courses__list">{ for listed.into_iter().rev().flat_map(with_older) }</ul>
             </section>
         }
     }
@@ -107,7 +128,7 @@ fn new_course_buttons(lang: Lang) -> Html {
         let mut syllabus = empty.clone();
         syllabus.course = Course { lang: empty.course.lang, ..path.course(lang) };
         html! {
-            <a class="btn btn--quiet" href={View::Editor.address(&syllabus.query())}>
+            <a class="btn btn--quiet" href={new_course_address(&syllabus.query())}>
                 <strong>{ path.title.get(lang) }</strong>
                 <small>{ Vec::from_iter(titles).join(lang.pick(" · ", "、")) }</small>
                 <small class="quiet">{ fill(lab.teach_path_minutes, &[&path.minutes().to_string()]) }</small>
