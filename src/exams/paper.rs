@@ -57,17 +57,16 @@ impl<'a> Paper<'a> {
         only.map_or(0..self.exam.versions, |version| version..version + 1)
     }
 
-    /// Style rules that number each version's pages from 1, and put its name on the front of each sheet. They count
-    /// sheets, so that the blank back of the previous version's last sheet gets the number 0, which is not shown.
+    /// Style rules that number each version's pages from 1, and put its name on each.
     pub fn footers(&self, only: Option<usize>) -> String {
         let rules = |version: usize| {
             let (page, name) = (format!("version-{version}"), self.name(version));
-            let number = format!("counter({page}, page-number)");
+            let part =
+                if self.part == Part::Key { self.exam.lang.pick(" · Answer key", " · 参考答案") } else { "" };
             format!(
                 ".paper[data-version=\"{version}\"] {{ page: {page}; }}\n\
-                 @page {page}:right {{ counter-increment: {page} 2; @bottom-left {{ content: \"{name}\"; }} \
-                 @bottom-center {{ counter-increment: {page} -1; content: {number}; }} }}\n\
-                 @page {page}:left {{ @bottom-center {{ content: {number}; }} }}\n"
+                 @page {page} {{ counter-increment: {page}; @bottom-left {{ content: \"{name}{part}\"; }} \
+                 @bottom-center {{ content: counter({page}); }} }}\n"
             )
         };
         self.printed(only).map(rules).collect()

@@ -1,6 +1,5 @@
 //! The ways in which an exam leaves the page: the printer, files, and its link.
 
-use super::form::select;
 use super::{ExamEditor, Message, site};
 use crate::exams::ADDRESS;
 use crate::exams::moodle::{self, Scope};
@@ -22,17 +21,25 @@ impl ExamEditor {
             let class = classes!("btn", matches!(message, Message::Print(Part::Questions)).then_some("btn--primary"));
             html! { <button type="button" {class} {disabled} data-role={role} onclick={ctx.link().callback(move |_| message.clone())}>{ label }</button> }
         };
+        let only = self.only(Part::Questions).map(version_letter);
+        let paper = only
+            .map_or_else(|| say!(lang, "the exam", "试卷"), |letter| say!(lang, "version {letter}", " {letter} 卷"));
         let [chosen, all] =
             [Scope::Chosen, Scope::WholePools].map(|scope| moodle::questions(&self.exam, &self.catalog, scope).len());
         html! {
             <div class="exam__exports beside__screen">
                 <h2>{ lang.pick("On paper", "纸质试卷") }</h2>
                 <div class="beside__row">
-                    { button("print", say!(lang, "Print the exam", "打印试卷"), Message::Print(Part::Questions)) }
+                    { button("print", say!(lang, "Print {paper}", "打印{paper}"), Message::Print(Part::Questions)) }
                     { button("print-key", say!(lang, "Print the key", "打印参考答案"), Message::Print(Part::Key)) }
-                    { button("save-exam", say!(lang, "Download the exam", "下载试卷"), Message::SavePaper(Part::Questions)) }
+                    { button("save-exam", say!(lang, "Download {paper}", "下载{paper}"), Message::SavePaper(Part::Questions)) }
                     { button("save-key", say!(lang, "Download the key", "下载参考答案"), Message::SavePaper(Part::Key)) }
-                    if self.exam.versions > 1 { { self.choice_of_version(ctx) } }
+                    if only.is_some() {
+                        <small class="quiet">{ lang.pick(
+                            "Each version is printed by itself: choose it in the preview. The key has all versions.",
+                            "每套试卷单独打印：请在预览中选择。参考答案包含各套试卷。",
+                        ) }</small>
+                    }
                     <small class="quiet">{ lang.pick(
                         "Print without the browser’s headers and footers: this page’s address opens the key.",
                         "打印时请关闭浏览器的页眉和页脚：通过本页的地址可以打开参考答案。",
@@ -59,19 +66,6 @@ impl ExamEditor {
                 </div>
                 { saved_note(&query, lang) }
             </div>
-        }
-    }
-
-    fn choice_of_version(&self, ctx: &Context<Self>) -> Html {
-        let lang = ctx.props().lang;
-        let alone = (0..self.exam.versions).map(|it| say!(lang, "Only version {}", "仅 {} 卷", version_letter(it)));
-        let options = [say!(lang, "All versions", "全部各套")].into_iter().chain(alone).collect();
-        let on = ctx.link().callback(|index: usize| Message::PrintOnly(index.checked_sub(1)));
-        html! {
-            <label>
-                <span class="unseen">{ lang.pick("Versions to print or download", "要打印或下载哪几套试卷") }</span>
-                { select("only", options, self.only.map_or(0, |it| it + 1), on) }
-            </label>
         }
     }
 }

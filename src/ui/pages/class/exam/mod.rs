@@ -47,8 +47,6 @@ pub struct ExamEditor {
     /// What the preview shows, and what the browser prints.
     part: Part,
     version: usize,
-    /// The one version to print or download, or `None` for all.
-    only: Option<usize>,
     is_print_due: bool,
     /// The row that was replaced last, to tell a screen reader.
     replaced: Option<usize>,
@@ -68,7 +66,6 @@ pub enum Message {
     Edit(Edit),
     ShowVersion(usize),
     ShowPart(Part),
-    PrintOnly(Option<usize>),
     Print(Part),
     SavePaper(Part),
     SaveBank(Scope),
@@ -160,9 +157,14 @@ impl ExamEditor {
             }
         }
         self.version = self.version.min(exam.versions - 1);
-        self.only = self.only.filter(|version| *version < exam.versions && exam.versions > 1);
         site_url::replace(&[ADDRESS, &exam.query()].concat());
         SavedLinks::exams(documents()).save_edit(&before, &exam.query());
+    }
+
+    /// The one version that is printed or downloaded, or `None` for all. No browser reliably begins a part of a print job
+    /// on a new sheet, so students' papers go one version at a time.
+    fn only(&self, part: Part) -> Option<usize> {
+        (part == Part::Questions && self.exam.versions > 1).then_some(self.version)
     }
 
     /// Saves the exam as final, so that a later edit cannot overwrite the answer key of the paper that students got.
@@ -212,7 +214,6 @@ impl Component for ExamEditor {
             has_failed_fetch: false,
             part: Part::Questions,
             version: 0,
-            only: None,
             is_print_due: false,
             replaced: None,
             random: Random::stream(js_sys::Math::random().to_bits(), 0),
@@ -240,16 +241,15 @@ impl Component for ExamEditor {
             Message::Edit(edit) => self.edit(edit),
             Message::ShowVersion(version) => self.version = version,
             Message::ShowPart(part) => self.part = part,
-            Message::PrintOnly(only) => (self.only, self.version) = (only, only.unwrap_or(self.version)),
             Message::Print(part) => {
                 self.part = part;
                 self.hand_out();
                 self.is_print_due = true;
             }
             Message::SavePaper(part) => {
-                let version = String::from_iter(self.only.map(|it| format!("-{}", paper::version_letter(it))));
+                let version = String::from_iter(self.only(part).map(|it| format!("-{}", paper::version_letter(it))));
                 let name = format!("netsplit-exam{version}{}.html", if part == Part::Key { "-key" } else { "" });
-                self.save(&name, &self.paper(part, &site()).file(self.only));
+                self.save(&name, &self.paper(part, &site()).file(self.only(part)));
             }
             Message::SaveBank(scope) => {
                 let name = match scope {

@@ -1,15 +1,20 @@
-//! The preview of the exam or its answer key. The screen shows one version, and the printer gets those that are chosen.
+//! The preview of the exam or its answer key. The screen shows one version, and the printer gets that one, or the keys of all.
 
 use super::{Edit, ExamEditor, Message, site};
 use crate::exams::GUIDE;
 use crate::exams::paper::{Paper, Part, version_letter};
 use crate::i18n::say;
 use crate::ui::browser::sheet::Sheet;
+use crate::ui::widgets::live_region::Live;
 use yew::prelude::*;
 
 /// A piece of a [`Paper`], whose texts are escaped.
 fn markup(html: String) -> Html {
     Html::from_html_unchecked(html.into())
+}
+
+fn warning(role: &'static str, text: String) -> Html {
+    html! { <p class="notice beside__screen" data-role={role}>{ &text }<Live text={text.clone()} /></p> }
 }
 
 impl ExamEditor {
@@ -26,11 +31,11 @@ impl ExamEditor {
                     onclick={ctx.link().callback(move |_| Message::ShowVersion(version))}>{ version_letter(version).to_string() }</button>
             }
         };
-        let printed = paper.printed(self.only);
+        let printed = paper.printed(self.only(self.part));
         let sheet = |version: usize| {
             html! {
                 <div class={classes!("paper", (version != self.version).then_some("exam__other"))} lang={exam.lang.tag()}
-                    data-version={printed.contains(&version).then(|| version.to_string())}>
+                    data-version={version.to_string()}>
                     { markup(paper.head(version)) }
                     { for (0..exam.rows.len()).map(|position| html! {
                         <div class="exam__question">
@@ -43,6 +48,9 @@ impl ExamEditor {
         };
         let other_part = if self.part == Part::Key { Part::Questions } else { Part::Key };
         let repeated = exam.rows.iter().filter(|row| exam.repeats(row, &self.catalog)).count();
+        let repeats = (repeated > 0).then(|| say!(lang,
+            "Some cases have too few moments for every version to get its own. This affects {repeated} of the questions, as noted below each.",
+            "有些情形的时刻不够用，无法让每套试卷都不同。有 {repeated} 道题因此重复，已在题目下方注明。"));
         let replaced = self.replaced.map(|row| {
             let item = self.catalog.pool(&exam.rows[row]).entry(&exam.rows[row].names[self.version]).item(lang);
             say!(lang, "Replaced with: {}", "已换成：{}", item.title)
@@ -58,16 +66,10 @@ impl ExamEditor {
                     </label>
                     <span class="unseen" role="status">{ replaced }</span>
                 </div>
-                if repeated > 0 {
-                    <p class="notice beside__screen" role="status" data-role="repeats">{ say!(lang,
-                        "Some cases have too few moments for every version to get its own. This affects {repeated} of the questions, as noted below each.",
-                        "有些情形的时刻不够用，无法让每套试卷都不同。有 {repeated} 道题因此重复，已在题目下方注明。") }</p>
-                }
-                if let Some(warning) = paper.copying_warning(lang) {
-                    <p class="notice beside__screen" role="status" data-role="alike">{ warning }</p>
-                }
-                <Sheet css={paper.footers(self.only)} />
-                <div>{ for (0..exam.versions).filter(|it| *it == self.version || printed.contains(it)).map(sheet) }</div>
+                { repeats.map(|text| warning("repeats", text)) }
+                { paper.copying_warning(lang).map(|text| warning("alike", text)) }
+                <Sheet css={paper.footers(self.only(self.part))} />
+                <div>{ for printed.map(sheet) }</div>
             </>
         }
     }
