@@ -18,7 +18,7 @@ const CELL_STYLE: &str = "border: 1px solid #888; padding: 0.2em 0.6em";
 const STYLES: [(&str, &str); 5] = [
     ("<div class=\"paper__given\"", "overflow-x: auto"),
     ("<table", "border-collapse: collapse; margin: 0.5em 0"),
-    ("<caption", "caption-side: top; color: inherit; white-space: nowrap"),
+    ("<caption", "caption-side: top; color: inherit; font-size: inherit; line-height: inherit; white-space: nowrap"),
     ("<th", CELL_STYLE),
     ("<td", CELL_STYLE),
 ];

@@ -50,8 +50,8 @@ impl ExamEditor {
                     { button("save-bank", say!(lang, "Download all versions’ questions ({chosen})", "下载各套试卷的题目（{chosen}）"), Message::SaveBank(Scope::Chosen)) }
                     { button("save-pools", say!(lang, "Download the whole pools ({all})", "下载所选题型的完整题库（{all}）"), Message::SaveBank(Scope::WholePools)) }
                     <small class="quiet">{ lang.pick(
-                        "Import the file as Moodle XML. Draw random questions from a whole kind, since those of one case often share their answer. We have not yet tried the file in a real Moodle.",
-                        "请以 Moodle XML 格式把文件导入题库。随机抽题时请从整个题型中抽，因为同一情形的题目往往答案相同。我们还没有在真实的 Moodle 中试过这个文件。",
+                        "Import the file as Moodle XML. Draw random questions from a whole kind, since those of one case often share their answer.",
+                        "请以 Moodle XML 格式把文件导入题库。随机抽题时请从整个题型中抽，因为同一情形的题目往往答案相同。",
                     ) }</small>
                 </div>
                 <h2>{ lang.pick("For colleagues", "分享给同事") }</h2>
