@@ -79,16 +79,14 @@ pub(super) fn gradebook(args: &GradeArgs) -> Result<(Option<Gradebook>, Option<u
 pub(super) fn doubt_words(doubt: &Doubt) -> String {
     let words = doubt.in_full(lang());
     if let Some(id) = &doubt.shared_id {
-        return match doubt.remedy {
-            Remedy::Roster => say!(
-                "{words}. If they are one student, give --same-student {id}. If not, add the missing student to the list, or leave out that hand-in",
-                "{words}。如果是同一名学生，请加上 --same-student {id}；否则请把缺少的学生加入名单，或去掉这份作业"
-            ),
-            _ => say!(
-                "{words}. If they are one student, give --same-student {id}. Put the right ID into the file if they are not",
-                "{words}。如果是同一名学生，请加上 --same-student {id}；否则请把正确的学号写进文件"
-            ),
+        let otherwise = match doubt.remedy {
+            Remedy::Roster => say!("Add the missing student to the list", "请把缺少的学生加入名单"),
+            _ => say!("Put the right ID into the file", "请把正确的学号写进文件"),
         };
+        return say!(
+            "{words}. If they are one student, give --same-student {id}. {otherwise} if they are not",
+            "{words}。如果是同一名学生，请加上 --same-student {id}；否则{otherwise}"
+        );
     }
     match doubt.remedy {
         Remedy::Columns(_) => say!(

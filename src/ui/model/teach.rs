@@ -42,15 +42,11 @@ impl View {
 }
 
 /// Begins the editor's query if the site itself proposes the course. Any other course may be one that students have.
-const NEW_MARK: &str = "new=1&";
+pub const NEW_MARK: &str = "new=1&";
 
 /// The address at which a teacher begins a course from the proposal in `query`.
 pub fn new_course_address(query: &str) -> String {
     View::Editor.address(&[NEW_MARK, query].concat())
-}
-
-pub fn is_new_course(query: &str) -> bool {
-    query.starts_with(NEW_MARK)
 }
 
 /// Whether a query is meant as a course, or as an exam. It may still be damaged.

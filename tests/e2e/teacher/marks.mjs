@@ -68,6 +68,19 @@ export default {
     assert.deepEqual(await findings(page, '[data-role=filling]'), []);
   },
 
+  async 'a mistyped ID withholds one mark, until Same student settles it'(visits) {
+    const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
+    const page = await grader(visits, ONE_TASK);
+    await grade(page, await written('lines.txt', `Lea Okafor (412394),raft/two-terms,${one}\nJosé García,raft/two-terms,${other}\n`));
+    await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', 'Name,Student ID\nLea Okafor,412349\nJose Garcia,598000\n'));
+    await page.locator('[data-role=doubts]', { hasText: 'may be Lea Okafor (412349)' }).waitFor();
+    await page.click('[data-role=same-student]');
+    await page.getByText('The work of 412394 counts for 412349.').waitFor();
+    assert.deepEqual(await page.locator('.marks__total').allTextContents(), ['1', '1']);
+    await page.click('[data-role=two-students]');
+    await page.locator('[data-role=doubts]').waitFor();
+  },
+
   async 'the teacher settles what is not clear: whose a shared run is, and the columns, from a list or by a roster'(visits) {
     const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
     const form = await written('form.csv', `Name,Answer,Vihje\nAda,${other},${one}\nBo,,${one}\nCy,,${one}\n`);

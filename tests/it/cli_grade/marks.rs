@@ -282,7 +282,7 @@ fn one_column_of_a_gradebook_is_filled_and_every_other_cell_stays() {
     let moodle = "Identifier,Full name,Status,Grade,Maximum Grade,Last modified (grade),Feedback comments\r\n\
         Participant 7001,\"Example, Ada\",Submitted,#,100.00,-,\"a\nb\"\r\nParticipant 7003,Zed,No submission,7.00,100.00,-,=1\r\n";
     let stderr = check_filled("moodle", moodle, &["--marks"], &class, "50.00");
-    assert!(stderr.contains("Handed in nothing: Zed") && stderr.contains("by an ID: Zed"), "{stderr}");
+    assert!(stderr.contains("Handed in nothing: Zed") && stderr.contains("in the list of the class: Zed"), "{stderr}");
     let german = "ID;Vollständiger Name;Bewertung;Bestwertung\nTeilnehmer/in7001;Ada;#;10,00\n";
     check_filled("german", german, &["--column", "bewertung"], &class, "5,00");
     let chinese = "标识符,全名,成绩,最高成绩\n参与者7001,张三,#,10.00\n";

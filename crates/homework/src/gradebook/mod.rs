@@ -2,7 +2,6 @@
 
 mod filling;
 mod maximum;
-mod roster_file;
 mod sheet;
 #[cfg(test)]
 mod tests;
@@ -13,7 +12,8 @@ use crate::hand_in::Student;
 use crate::hand_in::columns::{Column, column, is_like_id, is_like_name, is_mail, is_rounded, numbered, rounded_words};
 use crate::identity::given::Given;
 use crate::identity::listed::{self, Listed};
-use crate::intake::{decoded, guess_words, sheets};
+use crate::intake::class_list::{self, HEADER_ROWS_MAX, known_titles};
+use crate::intake::{decoded, guess_words};
 use crate::marks::{Marks, Rules};
 use crate::replay::check::Checked;
 use engine::i18n::{Lang, say};
@@ -22,8 +22,6 @@ use std::collections::BTreeMap;
 
 /// The largest gradebook, in bytes.
 pub const BYTES_MAX: usize = 8 << 20;
-/// How many rows are searched for the header.
-const HEADER_ROWS_MAX: usize = 20;
 const GRADE_TITLES: [&str; 3] = ["grade", "成绩", "评分"];
 
 /// A gradebook.
@@ -34,7 +32,6 @@ pub struct Gradebook {
     header: usize,
     /// False for a roster that begins with its first student.
     has_titles: bool,
-    is_roster: bool,
     pub(crate) students: Vec<Listed>,
     /// The rosters that were joined to it.
     rosters: Vec<Gradebook>,
@@ -86,13 +83,13 @@ impl Gradebook {
                 "它超过 {most} MiB，不会是成绩册"
             ));
         }
-        let sheet = match sheets::read(bytes, lang) {
+        let sheet = match class_list::as_csv(bytes, lang) {
             Ok(None) => Sheet::read(bytes, lang)?,
             _ if !is_roster => {
                 return Err(say!(lang, "it is no CSV file; save it as CSV", "它不是 CSV 文件；请另存为 CSV"));
             }
-            sheets => {
-                let mut sheet = Sheet::read(&roster_file::as_csv(sheets?.unwrap_or_default(), lang)?, lang)?;
+            csv => {
+                let mut sheet = Sheet::read(&csv?.unwrap_or_default(), lang)?;
                 sheet.guessed = decoded(bytes).and_then(|(_, guessed)| guessed);
                 sheet
             }
@@ -105,21 +102,15 @@ impl Gradebook {
             ));
         }
         let records = &sheet.records;
-        let is_header = |cells: &Vec<String>| (cells.len() > 1 || is_roster) && roster_file::known_titles(cells) > 0;
+        let is_header = |cells: &Vec<String>| (cells.len() > 1 || is_roster) && known_titles(cells) > 0;
         let header_row = records.iter().take(HEADER_ROWS_MAX).position(is_header);
         let has_id = |cells: &Vec<String>| cells.iter().any(|it| is_mail(it.trim()) || is_like_id(it));
         let is_student = |cells: &Vec<String>| {
             has_id(cells) || !records.iter().any(has_id) && cells.iter().all(|it| is_like_name(it.trim()))
         };
         let has_titles = header_row.is_some() || !is_roster || !records.first().is_some_and(is_student);
-        let book = Self {
-            header: header_row.unwrap_or(0),
-            has_titles,
-            is_roster,
-            sheet,
-            students: Vec::new(),
-            rosters: Vec::new(),
-        };
+        let book =
+            Self { header: header_row.unwrap_or(0), has_titles, sheet, students: Vec::new(), rosters: Vec::new() };
         let students = book.read_students(&Given::default());
         if students.is_empty() {
             return Err(say!(
@@ -192,8 +183,6 @@ impl Marks {
     /// Judges the hand-ins of these students. A gradebook or a roster tells whose each is.
     pub fn of(students: &[Student], checked: &[Checked], rules: &Rules, book: Option<&Gradebook>, lang: Lang) -> Self {
         let list = book.map(|book| book.students_for(&Given::of(students)));
-        let mut marks = Self::of_listed(students, checked, rules, list.as_deref(), lang);
-        marks.has_only_roster = book.is_some_and(|book| book.is_roster);
-        marks
+        Self::of_listed(students, checked, rules, list.as_deref(), lang)
     }
 }

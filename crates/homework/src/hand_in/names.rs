@@ -18,24 +18,10 @@ pub const COUNT_DIGITS_MAX: usize = 2;
 const CJK_START: char = '\u{2e80}';
 /// How many rotations of a name's words are tried.
 const ROTATIONS_MAX: usize = 8;
-
 /// The letters whose stroke or missing dot Unicode does not treat as an accent, each with its plain letter.
 const STROKED: [(char, char); 4] = [('đ', 'd'), ('ł', 'l'), ('ø', 'o'), ('ı', 'i')];
 /// Usual ways to write a letter, each with a common form. Passports have "ue" for ü, and in Chinese names "lv" or "lyu".
-const RESPELLINGS: [(&str, &str); 12] = [
-    ("ß", "ss"),
-    ("æ", "a"),
-    ("œ", "o"),
-    ("þ", "th"),
-    ("ð", "d"),
-    ("lyu", "lu"),
-    ("lv", "lu"),
-    ("nv", "nu"),
-    ("ae", "a"),
-    ("oe", "o"),
-    ("ue", "u"),
-    ("aa", "a"),
-];
+const RESPELLINGS: &str = "ß=ss æ=a œ=o þ=th ð=d lyu=lu lv=lu nv=nu ae=a oe=o ue=u aa=a";
 
 /// The text in Unicode NFC. macOS stores file names decomposed.
 pub fn composed(text: &str) -> Cow<'_, str> {
@@ -65,7 +51,8 @@ pub fn without_accents(text: &str) -> String {
 
 /// A form that "Müller", "Mueller" and "Muller" share. So do some different names, such as "Xu" and "Xue".
 pub fn respelled(text: &str) -> String {
-    RESPELLINGS.iter().fold(without_accents(text), |text, (spelling, common)| text.replace(spelling, common))
+    let pairs = RESPELLINGS.split(' ').filter_map(|pair| pair.split_once('='));
+    pairs.fold(without_accents(text), |text, (spelling, common)| text.replace(spelling, common))
 }
 
 /// Like [`plain`], with [`FILLERS`] replaced by spaces, so that names can be found in a path or a cell.

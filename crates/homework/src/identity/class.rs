@@ -6,7 +6,7 @@
 use super::clues;
 use super::folders::{self, Work};
 use super::listed::{Listed, group_parts};
-use super::near::{self, NearMisses};
+use super::near;
 use super::roster::{By, Fit, Roster, Rows};
 use crate::hand_in::names::{are_alike, with_local_part, words_of};
 use crate::hand_in::who::Basis;
@@ -66,14 +66,14 @@ impl<'a> Class<'a> {
         let mut work = match_sources(students, roster.as_ref());
         let (doubts, named_paths) =
             roster.as_ref().map(|roster| folders::share(roster, &mut work, lang)).unwrap_or_default();
-        let NearMisses { doubts: near_misses, rows: doubtful_rows, work: missed_work } =
+        let near_misses =
             roster.map(|roster| near::settle(&roster, &mut work, solved, same_students, lang)).unwrap_or_default();
         let mut class = Self {
             authors: Vec::new(),
             doubts,
             near_misses,
             unsettled: BTreeSet::new(),
-            doubtful_rows,
+            doubtful_rows: Rows::new(),
             author_indexes: vec![Vec::new(); students.len()],
             named_paths,
             listed,
@@ -82,15 +82,15 @@ impl<'a> Class<'a> {
         // An author is keyed by roster rows (`Ok`), or without a match by the student's index (`Err`).
         let mut index_by_key = BTreeMap::<Result<Rows, usize>, usize>::new();
         let mut first_with_id = BTreeMap::new();
-        for (index, Work { at, student, source, fit }) in work.into_iter().enumerate() {
+        for Work { at, student, source, fit } in work {
             let same_id = student.signed.keys().chain(&student.ids).find(|id| same_students.contains(*id));
             let first = same_id
                 .filter(|_| student.basis == Basis::Typed)
                 .map_or(at, |id| *first_with_id.entry(id).or_insert(at));
             let is_doubtful = match fit {
                 Fit::Found(..) => false,
-                Fit::Nobody => source.doubt.is_some() && same_id.is_none() || missed_work.contains(&index),
-                Fit::Several(_) | Fit::Mixed(_) => true,
+                Fit::Nobody => source.doubt.is_some() && same_id.is_none(),
+                Fit::Several(_) | Fit::Mixed(_) | Fit::Near(_) => true,
             };
             let (rows, by) = class.rows_or_doubt(student, source, fit).unzip();
             let author_index = *index_by_key.entry(rows.clone().ok_or(first)).or_insert(class.authors.len());
@@ -141,18 +141,15 @@ impl<'a> Class<'a> {
 
     /// The first of these students, for a message.
     fn names(&self, rows: &Rows) -> String {
-        rows.iter()
-            .take(OTHERS_NAMED)
-            .map(|row| self.listed[*row].full_name())
-            .collect::<Vec<_>>()
-            .join(self.lang.pick(", ", "、"))
+        let names = rows.iter().take(OTHERS_NAMED).map(|row| self.listed[*row].full_name());
+        Vec::from_iter(names).join(self.lang.pick(", ", "、"))
     }
 
     /// The rows of a clear match, and how they were found. An ambiguous match adds a doubt instead.
     fn rows_or_doubt(&mut self, student: &Student, source: &Source, fit: Fit) -> Option<(Rows, By)> {
         let (lang, who) = (self.lang, &student.name);
         let mut is_local = false;
-        if let Fit::Several(rows) | Fit::Mixed(rows) = &fit {
+        if let Fit::Several(rows) | Fit::Mixed(rows) | Fit::Near(rows) = &fit {
             self.doubtful_rows.extend(rows);
             // Work from Moodle under a name that none of these has is a group's. The list then lacks everybody's groups.
             let is_namesake = |row: &usize| are_alike(unsigned(who).0, &self.listed[*row].name);
@@ -174,7 +171,7 @@ impl<'a> Class<'a> {
                 )
             }
             Fit::Found(rows, by) => return Some((rows, by)),
-            Fit::Nobody => {
+            Fit::Nobody | Fit::Near(_) => {
                 self.unsettled.extend(source.doubt);
                 return None;
             }

@@ -17,32 +17,22 @@ use std::collections::{BTreeMap, BTreeSet};
 /// A longer ID is not searched for typing errors.
 const ID_BYTES_MAX: usize = 24;
 
-/// The unmatched work that may be a listed student's.
-#[derive(Default)]
-pub struct NearMisses {
-    pub doubts: Vec<Doubt>,
-    /// The students whose work it may be.
-    pub rows: Rows,
-    /// Its indexes among all work.
-    pub work: BTreeSet<usize>,
-}
-
 /// Matches the `work` that differs from a row only in accents, or that the teacher has paired with one in
-/// `same_students`, and returns what stays in doubt. `solved` has the tasks that each student's hand-ins solve.
+/// `same_students`, and returns the doubts about the rest. `solved` has the tasks that each student solves.
 pub fn settle(
     roster: &Roster<'_>,
     work: &mut [Work<'_>],
     solved: &[BTreeSet<&str>],
     same_students: &BTreeSet<String>,
     lang: Lang,
-) -> NearMisses {
-    let mut misses = NearMisses::default();
+) -> Vec<Doubt> {
+    let mut doubts = Vec::new();
     if !work.iter().any(|one| is_open(roster, one)) {
-        return misses;
+        return doubts;
     }
     match_by_accents(roster, work, solved);
     let (search, mut asked) = (Search::new(roster, work, solved), BTreeSet::new());
-    for (index, one) in work.iter_mut().enumerate().filter(|(_, one)| is_open(roster, one)) {
+    for one in work.iter_mut().filter(|one| is_open(roster, one)) {
         let rows = search.candidates(one, &solved[one.at]);
         let own = label(ids(one).last(), name(one));
         let pair = |row: &usize| format!("{own}={}", label(roster.listed[*row].id(), &roster.listed[*row].name));
@@ -59,15 +49,16 @@ pub fn settle(
                 "{path}：{who} 不在名单中，但可能就是 {listed}"
             );
             // Namesakes without IDs have one label, which cannot choose between them.
-            misses.doubts.push(match pairs.iter().filter(|other| *other == pair).count() {
+            doubts.push(match pairs.iter().filter(|other| *other == pair).count() {
                 1 => Doubt::new(&words, Remedy::Roster).local(Some(pair)),
                 _ => Doubt::new(&words, Remedy::Correction).local(None),
             });
         }
-        misses.work.extend((!rows.is_empty()).then_some(index));
-        misses.rows.extend(rows);
+        if !rows.is_empty() {
+            one.fit = Fit::Near(Rows::from_iter(rows));
+        }
     }
-    misses
+    doubts
 }
 
 /// Whether work is unmatched, and may yet be a listed student's. Moodle's worksheet has the number of every account.
@@ -159,11 +150,8 @@ impl<'a> Search<'a> {
     /// The rows that `work`, which solves `tasks`, may belong to; the likeliest first.
     fn candidates(&self, work: &Work<'_>, tasks: &BTreeSet<&str>) -> Vec<usize> {
         let (ids, own_name) = (ids(work), respelled(name(work)));
-        let parts = self
-            .roster
-            .own_parts(work.source)
-            .into_iter()
-            .filter(|_| work.source.typed.is_empty() && !work.student.basis.is_platform());
+        let has_no_name = work.source.typed.is_empty() && !work.student.basis.is_platform();
+        let parts = self.roster.own_parts(work.source).into_iter().filter(|_| has_no_name);
         let texts = Vec::from_iter([name(work), unsigned(&work.source.typed).0].into_iter().chain(parts));
         let spelled =
             |_: &str, words: &[&str]| Some(self.respelled.spelled(&Spelling::of(words))).filter(|it| !it.is_empty());

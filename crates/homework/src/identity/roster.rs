@@ -42,6 +42,8 @@ pub enum Fit {
     Several(Rows),
     /// Its ID is one student's, and its name another's.
     Mixed(Rows),
+    /// Nobody's, but its name or its ID is nearly that of these, who lack work.
+    Near(Rows),
     Nobody,
 }
 

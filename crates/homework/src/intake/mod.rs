@@ -4,6 +4,7 @@
 mod archive;
 mod audit;
 pub(crate) mod bounds;
+pub(crate) mod class_list;
 mod cover;
 mod delimited;
 mod formats;
@@ -18,7 +19,6 @@ pub(crate) mod paths;
 pub(crate) mod programs;
 mod reader;
 pub(crate) mod rows;
-pub(crate) mod sheets;
 mod table;
 mod text;
 mod workbook;

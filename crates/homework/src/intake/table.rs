@@ -8,12 +8,12 @@
 //! than a `Who`, the student whom a platform's columns identify.
 
 use super::bounds::{Excess, ROWS_MAX, Size};
+use super::class_list::Cells;
 use super::cover;
 use super::header::Header;
 use super::json_cell;
 use super::lines::{Tasks, find_hand_ins, find_hand_ins_after};
 use super::links::{links, unwrapped};
-use super::sheets::Cells;
 use crate::hand_in::columns::is_like_time;
 use crate::hand_in::label::{Label, Labeller};
 use crate::hand_in::who::Who;

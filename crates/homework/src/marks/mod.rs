@@ -240,8 +240,6 @@ pub struct Marks {
     package_tasks: usize,
     /// Whether all hand-ins came from a package.
     pub(crate) is_of_package: bool,
-    /// Whether the list of the class is a roster, and no gradebook.
-    pub(crate) has_only_roster: bool,
     /// How many authors were identified by each method: in the roster (`Ok`), or without it (`Err`).
     pub(crate) ways: BTreeMap<Result<By, Basis>, usize>,
     /// The warning about runs that came with the question, such as a model answer.
@@ -415,10 +413,8 @@ impl Marks {
         };
         let absent = names(|mark| mark.is_absent && !mark.is_unsure)
             .map(|names| say!(lang, "Handed in nothing: {names}", "没有提交：{names}"));
-        let unmatched = names(|mark| mark.row.is_none() && !mark.is_withheld).map(|names| match self.has_only_roster {
-            true => say!(lang, "Not found in the roster: {names}", "在名单中找不到：{names}"),
-            false => say!(lang, "Not found in the gradebook by an ID: {names}", "按标识在成绩册中找不到：{names}"),
-        });
+        let unmatched = names(|mark| mark.row.is_none() && !mark.is_withheld)
+            .map(|names| say!(lang, "Not found in the list of the class: {names}", "在全班名单中找不到：{names}"));
         absent.into_iter().chain(unmatched).collect()
     }
 

@@ -28,10 +28,7 @@ pub fn Settling(props: &Props) -> Html {
         let words = &doubt.words;
         if let Some(id) = doubt.shared_id.clone() {
             let advice = match doubt.remedy {
-                Remedy::Roster => lang.pick(
-                    "add the missing one to the list, or leave out that hand-in",
-                    "请把缺少的学生加入名单，或去掉这份作业",
-                ),
+                Remedy::Roster => lang.pick("add the missing one to the list", "请把缺少的学生加入名单"),
                 _ => lang.pick("put the right ID into the file", "请把正确的学号写进文件"),
             };
             return html! {

@@ -15,7 +15,7 @@ use crate::ui::model::my_courses::document::read_course;
 use crate::ui::model::my_courses::links::SavedLinks;
 use crate::ui::model::my_courses::revision::Revision;
 use crate::ui::model::my_courses::{full, next_course};
-use crate::ui::model::teach::{View, is_new_course, names_course};
+use crate::ui::model::teach::{NEW_MARK, View, names_course};
 use yew::prelude::*;
 
 #[derive(Clone, Default)]
@@ -114,8 +114,8 @@ pub fn use_editing() -> Editing {
         let course = EditedCourse::read(&asked_query());
         let (links, query) = (SavedLinks::courses(documents()), course.syllabus.query());
         // A course that this browser did not make comes from a link that students may have too.
-        if !course.syllabus.is_empty() && !is_new_course(&asked_query()) && links.all().all(|link| link.query != query)
-        {
+        let is_new = course.syllabus.is_empty() || asked_query().starts_with(NEW_MARK);
+        if !is_new && links.all().all(|link| link.query != query) {
             links.save_final(&query);
         }
         course

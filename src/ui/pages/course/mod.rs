@@ -3,7 +3,6 @@
 
 mod brief_editor;
 mod course_link;
-mod earlier_work;
 mod edited_course;
 mod editor;
 mod fields;

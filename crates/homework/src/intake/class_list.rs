@@ -1,0 +1,92 @@
+//! Finds the list of a class among the sheets of a workbook, or among the tables of a document or an HTML page.
+
+use super::archive::{Archive, Refusal, UnpackBudget};
+use super::lines::Tasks;
+use super::table::Table;
+use super::{decoded, markup, workbook};
+use crate::hand_in::Columns;
+use crate::hand_in::columns::{Column, column};
+use engine::i18n::{Lang, say};
+use std::collections::BTreeSet;
+
+/// How many rows are searched for the header.
+pub const HEADER_ROWS_MAX: usize = 20;
+
+/// The rows of a sheet or a table that are not empty.
+pub type Cells = Vec<Vec<String>>;
+
+/// The list as CSV, or `None` if the file is plain text. An error says what is wrong with it.
+pub fn as_csv(bytes: &[u8], lang: Lang) -> Result<Option<Vec<u8>>, String> {
+    let unread = || {
+        say!(
+            lang,
+            "it cannot be read as XLSX, ODS, HTML or CSV; open it in a spreadsheet, and save it as XLSX without a password",
+            "无法按 XLSX、ODS、HTML 或 CSV 格式读取；请用电子表格软件打开，并另存为不设密码的 XLSX"
+        )
+    };
+    let mut table = Table::new(Tasks(&[]), Columns::default(), lang);
+    table.plain_sheets = Some(Vec::new());
+    if bytes.starts_with(b"PK\x03\x04") {
+        read_zip(bytes, &mut table, lang).map_err(|refusal| match refusal {
+            Refusal::Limit(why) => why,
+            Refusal::Damaged => unread(),
+        })?;
+    } else {
+        let (text, _) = decoded(bytes).filter(|_| !bytes.starts_with(b"%PDF")).ok_or_else(unread)?;
+        match text.trim_start() {
+            text if text.starts_with('<') && markup::is_markup(text) => _ = markup::read_table(text, &mut table),
+            text if text.starts_with("<?xml") => return Err(unread()),
+            _ => return Ok(None),
+        }
+    }
+    table.end_sheet();
+    table.excess.map_or(Ok(()), |excess| Err(excess.words(lang)))?;
+    table.plain_sheets.map(|sheets| joined(sheets, lang)).transpose()
+}
+
+fn read_zip(bytes: &[u8], table: &mut Table<'_>, lang: Lang) -> Result<(), Refusal> {
+    let mut budget = UnpackBudget::FULL;
+    let mut archive = Archive::open(bytes, &mut budget, lang)?;
+    match archive.is_workbook() {
+        true => workbook::read(&mut archive, table, lang),
+        false => archive.document(lang).map(|text| _ = markup::read_table(&text, table)),
+    }
+}
+
+/// How many cells of a row are known titles.
+pub fn known_titles(cells: &[String]) -> usize {
+    cells.iter().filter(|cell| column(cell).is_some_and(|kind| kind != Column::Score)).count()
+}
+
+/// The index of the first row with the most known titles. A line such as "Name: Networks" may stand above it.
+fn header(sheet: &Cells) -> usize {
+    (0..sheet.len().min(HEADER_ROWS_MAX)).rev().max_by_key(|row| known_titles(&sheet[*row])).unwrap_or(0)
+}
+
+/// The sheets with the most known titles, such as one for each section, as one CSV file.
+fn joined(mut sheets: Vec<Cells>, lang: Lang) -> Result<Vec<u8>, String> {
+    sheets.retain(|sheet| !sheet.is_empty());
+    for sheet in &mut sheets {
+        sheet.iter_mut().flatten().for_each(|cell| *cell = Vec::from_iter(cell.split_whitespace()).join(" "));
+        sheet.drain(..header(sheet));
+    }
+    let most = sheets.iter().map(|sheet| known_titles(&sheet[0])).max();
+    sheets.retain(|sheet| Some(known_titles(&sheet[0])) == most);
+    if sheets.iter().any(|sheet| sheet[0] != sheets[0][0]) {
+        return Err(say!(
+            lang,
+            "several of its sheets or tables may list the class; save the right one as CSV",
+            "其中有多个工作表或表格都可能是名单；请把正确的那一个另存为 CSV"
+        ));
+    }
+    let mut writer =
+        csv::WriterBuilder::new().flexible(true).quote_style(csv::QuoteStyle::Always).from_writer(Vec::new());
+    // A student may stand in the sheet of the whole class and again in a section's. Equal rows of one sheet are namesakes.
+    let mut earlier_rows = BTreeSet::new();
+    for sheet in &sheets {
+        let mut new_rows = sheet.iter().filter(|row| !earlier_rows.contains(row));
+        new_rows.try_for_each(|row| writer.write_record(row)).map_err(|error| error.to_string())?;
+        earlier_rows.extend(sheet);
+    }
+    writer.into_inner().map_err(|error| error.to_string())
+}
