@@ -253,7 +253,7 @@ export default {
 
   async "a course's instructions reach the student, whose last level leads to handing in, and counts by way of the lesson too"(visits) {
     const course = 'own=0a1b&l=design:level-1&v=1';
-    const { page } = await visits.visit({ ...LAPTOP, path: `#/teach?${course}` });
+    const { page } = await visits.visit({ ...LAPTOP, path: `#/teach?new=1&${course}` });
     const instructions = 'By Friday,\n<b>in Moodle</b> & nowhere else.';
     await page.getByLabel('Instructions for your students').fill(instructions);
     assert.match(await role(page, 'workload').innerText(), /^Tasks set: 1\. Allow about 15 minutes/);

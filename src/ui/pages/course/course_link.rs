@@ -79,6 +79,7 @@ pub fn panel(editing: &Editing, workload: &Workload, package: Html, lang: Lang) 
                 if has_link {
                     <p class="teach__contents">{ course_details(syllabus, lang) }</p>
                     { workload.summary(syllabus, lang) }
+                    { warnings(syllabus, lang) }
                     // Opening the course counts as handing it out, since that page's address is the link.
                     <HandOut class="beside__row" on_taken={hand_out}>{ copy }<a class="btn" href={hash.clone()}>{ lab.teach_open }</a></HandOut>
                 } else if syllabus.is_empty() {
@@ -90,7 +91,6 @@ pub fn panel(editing: &Editing, workload: &Workload, package: Html, lang: Lang) 
             </section>
             if has_link {
                 <div class="beside__list teach__more">
-                    { warnings(syllabus, lang) }
                     { earlier_passes(editing, lang) }
                     <HandOut class="beside__list" on_taken={hand_out}>
                         <textarea readonly=true rows="2" aria-label={lab.teach_result} value={address} data-role="course-link" />
