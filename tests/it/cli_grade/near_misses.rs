@@ -30,6 +30,17 @@ fn a_mistyped_id_withholds_the_mark_until_the_teacher_settles_it() {
 }
 
 #[test]
+fn under_another_name_an_id_is_near_only_with_a_single_error() {
+    let graded = |id: &str| graded("near-ids", "Lea Okafor,412349", &[&format!("Pat ({id})")], &[]);
+    for id in ["412340", "41234", "12349", "4123497", "9412349", "142349", "123449"] {
+        graded(id).totals_with_doubt(&format!("Lea Okafor ; Pat ({id}) ; Zoe Zed 1"), "but may be Lea Okafor");
+    }
+    for id in ["412354", "412300", "4123"] {
+        graded(id).totals(&format!("Lea Okafor 0; Pat ({id}) 1; Zoe Zed 1"));
+    }
+}
+
+#[test]
 fn a_name_that_differs_only_in_accents_is_a_match() {
     for (listed, typed) in [
         ("GARCIA, JOSE", "José García"),

@@ -117,34 +117,36 @@ fn match_by_accents(roster: &Roster<'_>, work: &mut [Work<'_>], solved: &[BTreeS
     }
 }
 
-/// An ID, and each text that is left of it without one character. Two IDs share one of these if a character is wrong,
-/// missing, or in another place.
-fn shortened(id: &str) -> Vec<String> {
+/// Patterns of an ID. Two IDs share one if a single character is wrong, missing, or in another place.
+fn patterns(id: &str) -> Vec<String> {
     if !is_distinctive(id) || id.len() > ID_BYTES_MAX || id.contains('@') {
         return Vec::new();
     }
     let id = id.trim_start_matches('0');
-    let without = |(at, letter): (usize, char)| [&id[..at], &id[at + letter.len_utf8()..]].concat();
-    id.char_indices().map(without).chain([id.to_owned()]).collect()
+    let around = |(at, letter): (usize, char)| {
+        let (before, after) = (&id[..at], &id[at + letter.len_utf8()..]);
+        [format!("{before}?{after}"), format!("{before}{letter}?{after}"), format!("{before}{after} {letter}")]
+    };
+    id.char_indices().flat_map(around).chain([format!("?{id}")]).collect()
 }
 
 /// Finds rows by names and IDs that nearly agree.
 struct Search<'a> {
     roster: &'a Roster<'a>,
     respelled: NameIndex,
-    by_shortened_id: BTreeMap<String, Rows>,
+    by_pattern: BTreeMap<String, Rows>,
     solved_by_row: BTreeMap<usize, BTreeSet<&'a str>>,
 }
 
 impl<'a> Search<'a> {
     fn new(roster: &'a Roster<'a>, work: &[Work<'_>], solved: &[BTreeSet<&'a str>]) -> Self {
-        let mut by_shortened_id = BTreeMap::<String, Rows>::new();
+        let mut by_pattern = BTreeMap::<String, Rows>::new();
         for (row, listed) in roster.listed.iter().enumerate() {
-            let keys = listed.ids.iter().flat_map(|id| shortened(id));
-            keys.for_each(|key| _ = by_shortened_id.entry(key).or_default().insert(row));
+            let keys = listed.ids.iter().flat_map(|id| patterns(id));
+            keys.for_each(|key| _ = by_pattern.entry(key).or_default().insert(row));
         }
         let respelled = NameIndex::new(roster.listed.iter().map(|it| respelled(&it.name)));
-        Self { roster, respelled, by_shortened_id, solved_by_row: solved_by_row(work, solved) }
+        Self { roster, respelled, by_pattern, solved_by_row: solved_by_row(work, solved) }
     }
 
     /// The rows that `work`, which solves `tasks`, may belong to; the likeliest first.
@@ -161,8 +163,8 @@ impl<'a> Search<'a> {
         let whole = &self.respelled.with_name(&own_name) | &self.respelled.with_words(&own_name);
         let by_name: Rows = in_texts.chain(whole).collect();
         let numbers = texts.iter().flat_map(|text| words_of(text)).filter(|word| word.starts_with(char::is_numeric));
-        let keys = ids.iter().cloned().chain(numbers).flat_map(|id| shortened(&id));
-        let by_id: Rows = keys.filter_map(|key| self.by_shortened_id.get(&key)).flatten().copied().collect();
+        let keys = ids.iter().cloned().chain(numbers).flat_map(|id| patterns(&id));
+        let by_id: Rows = keys.filter_map(|key| self.by_pattern.get(&key)).flatten().copied().collect();
         // A student with other work may have corrected their ID since, or spelled their name in two ways.
         let likely = &(&by_name & &by_id) | &self.roster.without_contradicted(by_name.clone(), &ids);
         let lacks_work =
