@@ -11,7 +11,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// A list that emits the index of the chosen option.
-pub(super) fn select(role: &'static str, options: Vec<String>, chosen: usize, on: Callback<usize>) -> Html {
+fn select(role: &'static str, options: Vec<String>, chosen: usize, on: Callback<usize>) -> Html {
     let onchange =
         on.reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize);
     let options = options
