@@ -16,8 +16,8 @@ fn read_account(session: &dyn Session) -> (Vec<Rc<Chapter>>, Report) {
     let never_stop = || false;
     let report = Narration::of(session, FIRST_STEP, None).map(|mut narration| {
         // The first call looks only a little beyond the act, and the second goes on to the present.
-        narration.work(session.status().now, &never_stop);
-        narration.work(session.status().now, &never_stop);
+        narration.work(session, &never_stop);
+        narration.work(session, &never_stop);
         narration.report(session, FIRST_STEP, FIRST_STEP, lang())
     });
     (account.chapters(session), report.unwrap_or_default())

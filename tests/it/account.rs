@@ -186,10 +186,14 @@ fn now_names_the_step_that_the_outcome_turns_on() {
         (
             "raft",
             "crash S2; crash S3; cut S4>S5",
-            "2 of 5 servers in both directions, but Raft needs a majority to commit. The others that run still hear it",
+            "2 of 5 servers in both directions, but Raft needs a majority to commit. In the next 10 s, no new write succeeds. The others that run still hear S5",
         ),
-        ("raft", "latency all fixed 250ms", "no candidate has got enough votes in time. Messages can take 250 ms"),
-        ("raft", "latency all fixed 140ms", "round trip can take 280 ms"),
+        (
+            "raft",
+            "latency all fixed 250ms",
+            "nobody is elected. A message takes about 250 ms, longer than the shortest election timeout",
+        ),
+        ("raft", "latency all fixed 140ms", "round trip takes about 280 ms"),
         ("paxos", "crash A1; crash A2; cut A3>P1; request P1 propose 1", "reaches 2 in both directions"),
     ] {
         let mut run = if lesson == "raft" { raft_with_leader() } else { open(lesson, &[]) };

@@ -39,7 +39,7 @@ const VERDICTS: &[(&str, &str, &str, &str)] = &[
         "0s disk B1 loses; 0s request B1 check; 10ms request B1 pay B2; 10ms request B3 pay B2; 100ms request B2 pay B1; 300ms end",
         "vector-exact", "cannot tell"),
     ("voting --param mode=byzantine --explain", "5ms cut G1>G2; 5ms cut G3>G2; 20ms request G1 attack; 2s end",
-        "Now:", "With 2 of 4 generals"),
+        "Now:", "with 2 of 4 generals"),
 ];
 
 #[test]

@@ -67,10 +67,10 @@ pub fn fault_message(run: &mut dyn Session, words: &str, fault: MessageFault) {
 pub fn report_after(run: &mut dyn Session, ms: u64) -> Report {
     let mut narration = Narration::of(run, 0, None).expect("there is an act");
     let before = run.digest();
-    assert!(narration.work(run.status().now, &|| false));
+    assert!(narration.work(run, &|| false));
     assert_eq!(run.digest(), before, "the narration leaves the run alone");
     wait(run, ms);
-    assert!(narration.work(run.status().now, &|| false));
+    assert!(narration.work(run, &|| false));
     narration.report(run, 0, 0, Lang::En)
 }
 

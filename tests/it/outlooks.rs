@@ -1,18 +1,23 @@
 //! An outlook that promises progress must be kept, and one that denies it must hold. Each lesson gets random lasting
 //! faults. Then its clients send requests, and the history is judged without regard to the outlook.
+//!
+//! The outlook has already been held against the kit's trial. This test shares nothing with that: it has its own judges,
+//! sends other requests at other times, plays for longer, and draws the optional settings too.
 
-use crate::free_play::{self, act, raft_with_leader, report_after, wait};
-use kit::session::{Operation, Outcome, Params, Playable, Progress, Returned, mean_latency};
+use crate::free_play::{self, act, assert_contains_in_order, raft_with_leader, report_after, wait};
+use kit::session::{Narration, Operation, Outcome, ParamKind, Params, Playable, Progress, Returned, mean_latency};
 use netsplit::i18n::Lang;
 use netsplit::lessons::{self, Entry};
 use netsplit::session::Session;
 use netsplit::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, Random};
+use std::cell::Cell;
 use testkit::seeds::seeds;
 
 const RUNS: u64 = 600;
 const RUNS_MIN: u64 = 40;
-/// A promise must be kept within this many rounds of requests, and a denial must hold for a third of them.
-const ROUNDS: u64 = 36;
+/// A promise must be kept within this many rounds of requests, and a denial must hold for half of them. The
+/// kit's trial lasts at most 24.
+const ROUNDS: u64 = 72;
 const STEPS_MAX: u32 = 20_000;
 
 /// What counts as progress in a lesson.
@@ -143,10 +148,28 @@ fn open(entry: &Entry, params: &Params, seed: u64) -> Box<dyn Session> {
     run
 }
 
+/// For every second round of the algorithms, gives each switch and each choice of a rule a random value.
+fn with_options(entry: &Entry, algorithm: &Params, seed: u64) -> Params {
+    let (mut params, random) = (algorithm.clone(), &mut Random::stream(seed, 1));
+    let is_optional = |key: &str| !["mode", "story", "variant", "rule", "edition"].contains(&key);
+    for spec in entry.params.iter().filter(|it| is_optional(it.key) && seed / entry.algorithms().len() as u64 % 2 == 1)
+    {
+        let values = match &spec.kind {
+            ParamKind::Flag => vec![0, 1],
+            ParamKind::Choice(choices) => Vec::from_iter(0..choices.len() as i64),
+            _ => continue,
+        };
+        let value = values[random.below(values.len() as u64) as usize];
+        let changed = params.clone().with_each(entry.params, &[(spec.key, value)]);
+        params = changed.ok().filter(|it| (entry.open)(it.clone(), seed).is_ok()).unwrap_or(params);
+    }
+    params
+}
+
 /// Plays one run. Returns what its outlook stated, and a description of the run if that was untrue.
 fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
     let (algorithms, random) = (entry.algorithms(), &mut Random::stream(seed, 0));
-    let mut run = open(entry, &algorithms[seed as usize % algorithms.len()], seed);
+    let mut run = open(entry, &with_options(entry, &algorithms[seed as usize % algorithms.len()], seed), seed);
     let (judge, pace) = (judge(&*run), run.pace());
     run.advance(pace + pace, STEPS_MAX);
     for _ in 0..=random.below(3) {
@@ -162,7 +185,7 @@ fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
     let (mut first_record, link, span) = (run.record_count(), run.link().unwrap(), round_span(&*run));
     let rounds = match outlook.progress {
         Progress::Promised => ROUNDS,
-        Progress::Denied => ROUNDS / 3,
+        Progress::Denied => ROUNDS / 2,
         _ => return (outlook.progress, None),
     };
     let judge = judge.expect("a lesson that states progress needs a judge");
@@ -189,36 +212,78 @@ fn raft_tells_when_redirects_keep_its_client_from_the_new_leader() {
         act(&mut *run, "request C1 put x 2");
         wait(&mut *run, 10_000);
         let is_answered = matches!(run.history(1, Lang::En)[0].outcome, Outcome::Answered(_));
-        let detour = format!("C1 tries {follower}, which sends it back to S5.");
-        assert_eq!(now.ends_with(&detour), !is_answered, "{now}");
+        let detour = format!("C1 tries {follower}, which sends it back.");
+        assert_eq!(now.contains(&detour), !is_answered, "{now}");
         loops += usize::from(!is_answered);
     }
     assert_eq!(loops, 1);
 }
 
-/// Random faults meet each of these less than once in 600 runs. A row has a lesson, its mode, acts with the
-/// milliseconds that pass after each, and the words with which the outlook qualifies itself.
+/// A row has a lesson, its settings, acts with the milliseconds that pass after each, and what *Now:* then says.
 #[test]
-fn an_outlook_names_a_rare_obstacle_and_states_no_progress() {
-    let check = |lesson, mode: Option<i64>, acts: &[(&str, u64)], expected| {
-        let mut run = free_play::open(lesson, mode.map(|it| ("mode", it)).as_slice());
-        wait(&mut *run, 2_000);
+fn a_promise_that_the_trial_refutes_gives_way_to_what_was_seen() {
+    let check = |lesson, settings: &[(&'static str, i64)], acts: &[(&str, u64)], expected: &[&str]| {
+        let mut run = free_play::open(lesson, settings);
+        wait(&mut *run, 400);
         for (script, ms) in acts {
             act(&mut *run, script);
             wait(&mut *run, *ms);
         }
         let outlook = kit::session::outlook(&*run, Lang::En).unwrap();
-        assert!(outlook.sentence.contains(expected) && outlook.progress == Progress::Unstated, "{outlook:?}");
+        assert_contains_in_order(&outlook.sentence, expected);
+        assert!(outlook.progress == Progress::Unstated && !outlook.sentence.contains("enough to"), "{outlook:?}");
+        assert!(report_after(&mut *run, 0).conclusion.unwrap().contains(expected[expected.len() - 1]));
     };
-    let (multi_paxos, write_ahead_log) = (Some(1), Some(2));
-    check("raft", None, &[("cut C1-S2; cut S5-S4", 0)], "the next leader may be one that C1 cannot reach");
+    let (multi_paxos, stuck) = (&[("mode", 1)], "no new write succeeds.");
+    let old_log = [("crash S1; request C1 put x 1 at S5", 200), ("crash S5; crash S4; cut S2-S3; restart S1", 2_000)];
+    check("raft", &[], &old_log, &["No running server leads.", stuck, "S1 reaches a majority, but its log is behind"]);
+    let bridge = [("crash S4; cut S5-S1; cut S5-S3", 2_000)];
+    check("raft", &[("pre_vote", 1)], &bridge, &["S5 leads and reaches 2 of 5", stuck, "S2 still hears S5"]);
+    let deaf = [("cut S1>S5; cut S2>S5; cut S3>S5; cut S4>S5", 2_000)];
+    check("paxos", multi_paxos, &deaf, &[stuck, "the others still hear it"]);
     let split = [("request C1 get x", 300), ("partition S5,S1 | S2,S3,S4", 1_000)];
-    check("paxos", multi_paxos, &split, "C1 cannot find it");
-    check("message-log", None, &[("cut B1>K", 0)], "K does not hear it");
-    check("message-log", None, &[("partition K | B1,B2,B3,P", 3_000)], "P and the old leader, B1, have not learned");
-    check("locks", None, &[("slow W1 6s", 0)], "W1 can ask for the lock but gets grants late");
-    check("cache", None, &[("request A1 read", 160), ("crash DB", 0)], "unless the price that it last gave out");
-    check("checkpoint-rollback", write_ahead_log, &[("slow D 1200ms", 0)], "so that is not certain");
+    check("paxos", multi_paxos, &split, &[stuck, "C1 tries S1, which sends it back", "fixed order"]);
+    let slow = [("latency all fixed 120ms; request P1 propose 1", 1_000)];
+    check("paxos", &[], &slow, &["no new proposal succeeds", "about 120 ms, longer than the ballot timeout (100 ms)"]);
+    let slow = [("latency all fixed 250ms", 0)];
+    check("transactions", &[], &slow, &["3 of 3 banks", "no new transfer", "longer than the coordinator's timeout"]);
+    check("voting", &[("mode", 2)], &[("drift G2 +900%", 0)], &["a new order to attack succeeds only at times"]);
+}
+
+/// A trial request that cannot succeed would withdraw every promise, and the test of promises would not notice.
+#[test]
+fn without_a_fault_the_trial_bears_out_every_lesson() {
+    for entry in lessons::all() {
+        for params in entry.algorithms() {
+            let mut run = open(entry, &params, 1);
+            run.advance(Micros(4 * run.pace().0), STEPS_MAX);
+            let sentence = kit::session::outlook(&*run, Lang::En).expect("the promise is not withdrawn").sentence;
+            let has_failure = ["no new", "only at times", "but not for"].iter().any(|it| sentence.contains(it));
+            assert!(!has_failure, "{}: {sentence}", entry.about.id);
+        }
+    }
+}
+
+#[test]
+fn each_side_of_a_partition_is_tried() {
+    let mut run = free_play::open("paxos", &[]);
+    act(&mut *run, "partition P1,A1,A2 | P2,A3,A4,A5,L1");
+    let now = report_after(&mut *run, 1).conclusion.unwrap();
+    assert_contains_in_order(&now, &["P2 can reach at least 3", "a new proposal succeeds for P2, but not for P1."]);
+}
+
+#[test]
+fn a_trial_in_slices_promises_nothing_before_its_end_and_then_says_the_same() {
+    let mut run = raft_with_leader();
+    act(&mut *run, "crash S5");
+    let (mut narration, calls) = (Narration::of(&*run, 0, None).unwrap(), Cell::new(0));
+    let now = |narration: &Narration| narration.report(&*run, 0, 0, Lang::En).conclusion.unwrap();
+    let after_50_steps = || calls.replace(calls.get() + 1) % 51 == 50;
+    assert!(!narration.work(&*run, &after_50_steps));
+    assert_eq!(now(&narration), "No running server leads.");
+    while !narration.work(&*run, &after_50_steps) {}
+    assert_eq!(now(&narration), kit::session::outlook(&*run, Lang::En).unwrap().sentence);
+    assert_contains_in_order(&now(&narration), &["enough to win"]);
 }
 
 #[test]

@@ -5,6 +5,7 @@
 //! which the last act has had its consequences.
 
 use crate::free_play::{act, assert_contains_in_order, fault_message, wait};
+use kit::session::playground::OutcomesAhead;
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::sim::{MessageFault, Micros, NodeId};
@@ -102,13 +103,36 @@ fn a_lease_that_has_expired_is_not_blamed_on_a_write() {
 fn both_outcomes_follow_a_run_that_ends_after_the_horizon() {
     let mut trial = open("paxos", WITH_SAFEGUARD);
     act(&mut *trial.run, "slow P1 400ms; request P1 propose 1");
-    assert_eq!(outcomes(&mut trial)[0], "nobody has the seat yet");
+    trial.player.update(&*trial.run);
+    trial.wait(trial.view().horizon.unwrap() - trial.run.status().now);
+    assert_eq!((&*trial.present()[0].words, trial.view().is_settled), ("nobody has the seat yet", false));
     wait(&mut *trial.run, 30_000);
     assert_eq!(outcomes(&mut trial), ["only P1 gets the seat"; 2]);
     let now = trial.run.status().now;
     trial.player.switch(&mut *trial.run);
     trial.watch();
     assert_eq!((trial.run.status().now, trial.view().compared_at), (now, None), "Watch comes back to the same moment");
+}
+
+#[test]
+fn an_outcome_is_not_final_while_a_later_election_will_change_it() {
+    let mut trial = open("raft", WITH_SAFEGUARD);
+    act(&mut *trial.run, "crash S2; crash S5; cut S1-S3");
+    trial.present();
+    let horizon = trial.view().horizon.unwrap();
+    trial.wait(horizon - trial.run.status().now);
+    assert_eq!((&*trial.present()[0].words, trial.view().is_settled), ("nobody takes over", false));
+    let Some(OutcomesAhead::Settle { at, are_unchanged: false }) = trial.view().ahead else { panic!("it settles") };
+    trial.wait(at - horizon);
+    assert_eq!((&*trial.present()[0].words, trial.view().is_settled), ("S4 takes over", true));
+}
+
+#[test]
+fn equal_outcomes_differ_if_the_client_was_told_something_else() {
+    let mut trial = open("primary-backup", WITH_SAFEGUARD);
+    act(&mut *trial.run, "cut S1-S2; request C1 put x 1");
+    let [with, without] = outcomes(&mut trial);
+    assert!(without.ends_with("; C1 is told “written”") && !with.contains("written”"), "{with} | {without}");
 }
 
 #[test]

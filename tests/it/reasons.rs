@@ -109,9 +109,9 @@ const RULES: &[Rule] = &[
         let adoption = it.credits(&[it.subject(), "adopts", &value])?;
         Some(it.until(adoption, &[": accepts", &value]).count() > 0)
     }),
-    ("raft", "no candidate has got enough votes", |it| {
-        let since_victory = it.rows.iter().rev().take_while(|row| !row.words.contains("becomes leader"));
-        Some(since_victory.filter(|row| row.words.contains("starts an election")).count() > 3)
+    ("raft", "Leaders come and go", |it| {
+        let latest = it.credits(&["becomes leader"])?;
+        Some(it.until(latest, &["becomes leader"]).count() > 3)
     }),
     ("raft", "sent it again.", |it| {
         let (client, deletion) = (it.said("because "), it.credits(&[it.subject(), "deletes"]));
@@ -200,6 +200,7 @@ fn play(entry: &Entry, seed: u64) -> Result<Vec<&'static str>, String> {
         run.advance(run.status().now + pace, random.below(24) as u32);
         random_act(&*run, random).into_iter().for_each(|input| _ = run.inject(input));
         run.advance(run.status().now + Micros(pace.0 * random.below(6)), STEPS_MAX);
+        // The trial is left out, since it adds no cause from the past.
         let Some(report) = Narration::of(&*run, 0, None).map(|it| it.report(&*run, 0, 0, Lang::En)) else { continue };
         let sentence = report.conclusion.unwrap_or_default();
         let rules =

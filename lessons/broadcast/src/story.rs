@@ -12,7 +12,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{each_asks, join_with};
 
 type Script = kit::session::story::Script<Broadcast>;
@@ -23,6 +23,9 @@ impl Teaching for This {
     kit::teaching!([causal, reliable, total], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("post", "发帖"), |it| *it == Request::Post))
+    }
     fn outlook(world: &World<Broadcast>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -11,7 +11,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{ask, each_asks};
 
 type Script = kit::session::story::Script<LookAside>;
@@ -22,6 +22,9 @@ impl Teaching for This {
     kit::teaching!([late_store, herd, writer], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("request", "请求"), |_| true))
+    }
     fn outlook(world: &World<LookAside>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -13,7 +13,7 @@ use engine::sim::{Input, Micros, NodeId};
 use kit::ask;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Bank>;
 type Card = kit::session::story::Card<Bank>;
@@ -25,6 +25,12 @@ impl Teaching for This {
     fn timeout(bank: &Bank) -> Option<Micros> {
         // Only the database's clients give up.
         (bank.mode == Mode::Wal).then(|| bank.client_timeout())
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the client's timeout", "客户端的超时时间")
+    }
+    fn trial_request(bank: &Self::P) -> Option<TrialRequest<Self::P>> {
+        (bank.mode == Mode::Wal).then(|| TrialRequest::new(("request", "请求"), |it| matches!(it, Request::Move(_))))
     }
     fn outlook(world: &Sim, lang: Lang) -> Option<Outlook> {
         Some(crate::outlook::outlook(world, lang))

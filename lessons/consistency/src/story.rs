@@ -14,7 +14,7 @@ use engine::protocols::register::Command;
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Prediction, Seen, Teaching};
+use kit::session::{Outlook, Prediction, Seen, Teaching, TrialRequest};
 use kit::{Question, ask, noted};
 
 type Script = kit::session::story::Script<Store>;
@@ -35,6 +35,12 @@ impl Teaching for This {
     kit::teaching!([levels, cap, sessions], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(
+            ("request", "请求"),
+            |it| matches!(it, Write(key, _) | Read(key) if *key == KEYS[0]),
+        ))
+    }
     fn outlook(world: &World<Store>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

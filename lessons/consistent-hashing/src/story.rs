@@ -23,7 +23,7 @@ use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Outcome;
 use kit::session::story::Pins;
-use kit::session::{Aftermath, Conclusion, Lesson, Outlook, Params, Prediction, Seen, Teaching};
+use kit::session::{Aftermath, Conclusion, Lesson, Outlook, Params, Prediction, Seen, Teaching, TrialRequest};
 use kit::{Question, ask, noted};
 
 type Script = kit::session::story::Script<Ch>;
@@ -41,6 +41,12 @@ impl Teaching for HashingLesson {
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.attempt_timeout)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the router's timeout", "路由器的超时时间")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("write", "写入"), |it| matches!(it, Request::Do(Op::Put(..)))))
     }
     fn outlook(world: &World<Ch>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

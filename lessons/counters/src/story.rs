@@ -18,7 +18,7 @@ use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
+use kit::session::{Outlook, Params, Prediction, Seen, Teaching, TrialRequest};
 use kit::{Question, answers, ask, each_asks, inputs, sent};
 
 type Script = kit::session::story::Script<Counters>;
@@ -28,6 +28,9 @@ impl Teaching for CountersLesson {
     kit::teaching!([states, deltas, operations], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("addition", "加法请求"), |it| *it == Add(1)))
+    }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -8,7 +8,7 @@ use crate::{DesignLesson as This, outlook, tasks, view};
 use engine::i18n::Lang;
 use engine::sim::{Input, NodeId};
 use kit::everybody_runs;
-use kit::session::{Gauge, Outlook, Past, StatedTask, Teaching};
+use kit::session::{Gauge, Outlook, Past, StatedTask, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Shop>;
 type Card = kit::session::story::Card<Shop>;
@@ -17,6 +17,9 @@ impl Teaching for This {
     kit::teaching!([shop], tasks);
     const STATED_TASK: Option<fn(&Input, u32) -> Option<StatedTask>> = Some(tasks::of_brief);
 
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("order", "订单"), |it| *it == Request::Order))
+    }
     fn outlook(world: &ShopWorld, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -11,7 +11,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
+use kit::session::{Gauge, Outlook, Past, Seen, Teaching, TrialRequest};
 use kit::{ask, each_asks};
 
 /// The TTL during a planned move.
@@ -30,6 +30,15 @@ impl Teaching for This {
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.probe_timeout)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the probe timeout", "探测超时")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("visit to www", "对 www 的访问"), |it| *it == Ask::Get(Name::Www))
+                .answered_with(|it| matches!(it, Outcome::Served(_))),
+        )
     }
     fn outlook(world: &World<Dns>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

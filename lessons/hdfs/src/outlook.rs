@@ -18,6 +18,10 @@ fn replica_counts(world: &Cluster, on: Nodes) -> Vec<(u16, u16)> {
     closed.map(count).collect()
 }
 
+pub fn has_closed_file(world: &Cluster) -> bool {
+    !replica_counts(world, Nodes(0)).is_empty()
+}
+
 /// Whether the name node has yet to give up on a data node that it cannot hear.
 fn awaits_death(world: &Cluster) -> bool {
     let hdfs = world.protocol();

@@ -5,13 +5,13 @@ mod writing;
 
 use crate::cluster::{Cluster, holders, name_node};
 use crate::plates::followed_block;
-use crate::protocol::{Hdfs, Message, Nodes, Order, Request};
+use crate::protocol::{Hdfs, Message, Nodes, Order, Reply, Request};
 use crate::{HdfsLesson as This, experiments, outlook, tasks};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Hdfs>;
 type Card = kit::session::story::Card<Hdfs>;
@@ -22,6 +22,16 @@ impl Teaching for This {
 
     fn timeout(protocol: &Self::P) -> Option<engine::sim::Micros> {
         Some(protocol.seconds(crate::protocol::HOP_S))
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the timeout of a pipeline's hop", "流水线每一跳的超时时间")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("read", "读取"), |it| matches!(it, Request::Get(_)))
+                .sent_by(|world, id| id > world.protocol().name_node() && crate::outlook::has_closed_file(world))
+                .answered_with(|it| matches!(it, Reply::Read(..))),
+        )
     }
     fn outlook(world: &Cluster, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

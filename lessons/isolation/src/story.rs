@@ -14,7 +14,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, NodeFault, NodeId, Power, What};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{YES, ask, can_talk, is_awake};
 
 type Script = kit::session::story::Script<Isolation>;
@@ -38,6 +38,12 @@ impl Teaching for This {
     kit::teaching!([lost_update, read_skew, write_skew, orphan], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("deposit", "存款"), |it| matches!(it, Request::Deposit(..)))
+                .answered_with(|it| !it.is_failure()),
+        )
+    }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         let clients = || world.protocol().client_ids();
         let wait = clients().find_map(|id| Some([id, *blockers(world, id).first()?].map(name)));

@@ -8,12 +8,13 @@ mod health;
 
 use super::parts::{S3, Site, Step, backend, balancer, picks, totals};
 use super::{BalancingLesson, chart, experiments, outlook, tasks};
-use crate::protocol::{Ask, Balancing, Kind};
+use crate::protocol::{Ask, Balancing, Kind, Note, Outcome};
 use engine::i18n::{Lang, Text, say};
+use engine::sim::What;
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Gauge, Outlook, Past, Seen, Teaching};
+use kit::session::{Gauge, Outlook, Past, Seen, Teaching, TrialRequest};
 use kit::{ask, inputs, runs_at_full_speed};
 
 const S1: NodeId = NodeId(0);
@@ -32,6 +33,16 @@ impl Teaching for BalancingLesson {
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.timeout)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the balancer's timeout", "均衡器的超时时间")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("request", "请求"), |it| *it == Ask::Send(Kind::Page))
+                .sent_by(|world, id| id > world.protocol().database())
+                .shown_by(|_, record| matches!(record.what, What::Noted { note: Note::Ended(_, Outcome::Served), .. })),
+        )
     }
     fn outlook(world: &Site, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

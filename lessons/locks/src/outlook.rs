@@ -8,7 +8,7 @@ use crate::facts::{book, is_backed, name, owner, worker, workers};
 use crate::protocol::{Locks, Mode, Worker};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
-use kit::session::{Outlook, mean_latency};
+use kit::session::Outlook;
 use kit::{can_deliver, can_talk, is_awake};
 
 /// A lease allows for clocks whose rates differ by this much.
@@ -20,16 +20,6 @@ fn reachable_servers(world: &World<Locks>, id: NodeId) -> usize {
     servers.filter(|server| can_talk(world, id, *server)).count()
 }
 
-/// Whether a worker's round trips to the lock servers take so much of a lease that it may never use one.
-fn gets_grants_late(world: &World<Locks>, id: NodeId) -> bool {
-    let (locks, slowness) = (world.protocol(), world.slots()[id.index()].slow);
-    let one_way = |from, to| mean_latency(world.network().settings(from, to).latency);
-    let is_late = |server: &NodeId| {
-        can_talk(world, id, *server) && (one_way(id, *server) + one_way(*server, id) + slowness).0 > locks.ttl.0 / 2
-    };
-    locks.server_ids().filter(is_late).count() >= locks.majority()
-}
-
 /// Two sentences: the most serious threat to the lock, if any, and how many workers can finish a job.
 pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
     let (locks, is_redlock) = (world.protocol(), world.protocol().mode == Mode::Redlock);
@@ -39,7 +29,7 @@ pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
     // Such a worker renews its lease with every repeated request.
     let misses_grants =
         |id: &NodeId| locks.server_ids().any(|it| can_deliver(world, *id, it) && !can_deliver(world, it, *id));
-    let blocker = locks.worker_ids().find(|id| misses_grants(id) || gets_grants_late(world, *id));
+    let blocker = locks.worker_ids().find(misses_grants);
     let outlook =
         |node, sentence| Outlook::new(node, sentence).promising_if(able > 0 && blocker.is_none()).denying_if(able == 0);
     let jobs = match (able, blocker) {
@@ -47,13 +37,9 @@ pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
         (0, _) => say!(lang, "No new job can finish.", "新的作业无法完成。"),
         (_, Some(id)) => say!(
             lang,
-            "{} can ask for the lock but {}, so it can keep others waiting.",
-            "{} 能请求锁却{}，因此可能让别人一直等待。",
-            name(world, id),
-            match misses_grants(&id) {
-                true => lang.pick("misses grants", "收不到授予"),
-                false => lang.pick("gets grants late", "很晚才收到授予"),
-            }
+            "{} can ask for the lock but misses grants, so it can keep others waiting.",
+            "{} 能请求锁却收不到授予，因此可能让别人一直等待。",
+            name(world, id)
         ),
         (able, None) => {
             let all = locks.workers;

@@ -15,13 +15,13 @@ mod redlock;
 mod zookeeper;
 
 use crate::facts::workers;
-use crate::protocol::{Locks, Message, Note, Phase, Request, Worker};
+use crate::protocol::{Locks, Message, Note, Phase, Reply, Request, Worker};
 use crate::{LocksLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Lesson, Outlook, Params, Seen, Teaching};
+use kit::session::{Lesson, Outlook, Params, Seen, Teaching, TrialRequest};
 use kit::{ask, each_asks, runs_at_full_speed};
 
 type Script = kit::session::story::Script<Locks>;
@@ -33,6 +33,15 @@ impl Teaching for This {
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.timeout)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("a worker's timeout", "工作节点的超时时间")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("job", "作业"), |it| *it == Request::Work)
+                .answered_with(|it| *it == Reply::Added),
+        )
     }
     fn outlook(world: &World<Locks>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

@@ -10,15 +10,16 @@ mod hybrid;
 mod lamport_and_vector;
 
 use crate::properties::{entry_of, is_complete, written};
-use crate::protocol::{Clocks, Event, Message, Order, Request, Stamp, Standing};
+use crate::protocol::{Clocks, Event, Message, Note, Order, Request, Stamp, Standing};
 use crate::view::{clocks, collected, place_in_table};
 use crate::words::vector;
 use crate::{ClocksLesson as This, experiments, outlook, tasks};
 use engine::i18n::{Lang, Text};
+use engine::sim::What;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Lesson, Outlook, Params, Prediction, Seen, Teaching};
+use kit::session::{Lesson, Outlook, Params, Prediction, Seen, Teaching, TrialRequest};
 use kit::{Question, ask, runs_at_full_speed, sent};
 
 type Script = kit::session::story::Script<Clocks>;
@@ -38,6 +39,13 @@ impl Teaching for This {
     kit::teaching!([causes, lamport_and_vector, hybrid, backup], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("payment", "付款"), |it| matches!(it, Request::Pay(_))).shown_by(
+            |_, record| {
+                matches!(record.what, What::Noted { note: Note::Wrote { event: Event::WasPaid { .. }, .. }, .. })
+            },
+        ))
+    }
     fn outlook(world: &World<Clocks>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

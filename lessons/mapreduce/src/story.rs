@@ -26,6 +26,9 @@ impl Teaching for This {
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.timeout)
     }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the silence that the coordinator allows", "协调者允许的沉默时间")
+    }
     fn outlook(world: &World<MapReduce>, lang: Lang) -> Option<Outlook> {
         let (all, reach) = (world.protocol().workers, |to| {
             world.protocol().worker_ids().filter(|id| can_talk(world, *id, to)).count()

@@ -14,8 +14,8 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Power};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Conclusion, Outlook, Teaching};
-use kit::{YES, ask, can_deliver, can_talk, is_awake, is_down, noted};
+use kit::session::{Aftermath, Conclusion, Outlook, Teaching, TrialRequest};
+use kit::{YES, ask, can_talk, is_awake, is_down, noted};
 
 type Script = kit::session::story::Script<MessageLog>;
 type Card = kit::session::story::Card<MessageLog>;
@@ -33,6 +33,9 @@ impl Teaching for This {
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.timeout)
     }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("write", "写入"), |_| true))
+    }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         let Some(leader) = view(world).leader else {
             return Some(Outlook::new(Some(world.protocol().controller()), leaderless_outlook(world, lang)));
@@ -40,13 +43,7 @@ impl Teaching for This {
         let (protocol, in_sync) = (world.protocol(), view(world).in_sync);
         let reaches_all = in_sync.ids().chain([protocol.producer()]).all(|id| can_talk(world, leader, id));
         let can_confirm = reaches_all && can_find_leader(world, leader) && in_sync.count() >= protocol.min_in_sync;
-        let controller = protocol.controller();
-        let is_unheard = can_confirm && is_awake(world, controller) && !can_deliver(world, leader, controller);
-        let mut sentence = leader_outlook(world, leader, lang);
-        if is_unheard {
-            sentence += lang.pick(" But K does not hear it, and will depose it.", "但 K 听不到它，将会撤换它。");
-        }
-        Some(Outlook::new(Some(leader), sentence).promising_if(can_confirm && !is_unheard))
+        Some(Outlook::new(Some(leader), leader_outlook(world, leader, lang)).promising_if(can_confirm))
     }
     fn requests(world: &World) -> Vec<(NodeId, Request)> {
         vec![(world.protocol().producer(), Request::Send)]

@@ -27,6 +27,9 @@ impl Teaching for This {
     fn timeout(_: &Self::P) -> Option<Micros> {
         Some(crate::protocol::PATIENCE)
     }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the users' timeout", "用户的超时时间")
+    }
     fn outlook(world: &World<Monitoring>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -4,13 +4,15 @@
 //! A decree is a proposed value, and a vote is a decree with the ballot in which an acceptor accepted it. In
 //! `Note::Proposed`, `reported` means that the proposer adopted the decree from a vote that a promise reported.
 
-use crate::outlook::{count_acceptors, outlook, quorums, votes_needed};
+use crate::PaxosLesson;
+use crate::outlook::{count_acceptors, has_quorum, outlook, quorums, votes_needed};
 use crate::protocol::{FIRST_INSTANCE, Message, Mode, Note, Paxos, Phase, Vote};
-use crate::story::chosen;
+use crate::story::{chosen, leads};
 use crate::view::{name, value_words};
 use engine::i18n::{Lang, say};
 use engine::protocols::variants::Variants;
 use engine::sim::{NodeId, World};
+use kit::session::playground::Played;
 use kit::session::{Aftermath, Conclusion};
 use kit::{can_deliver, can_talk, is_awake};
 
@@ -25,7 +27,9 @@ pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> Conclusion {
     let world = aftermath.world;
     let choice = chosen(world).map(|vote| why_chosen(aftermath, vote, lang));
     match (world.protocol().mode, choice, best_attempt(world, lang)) {
-        (Mode::Multi, ..) | (_, None, None) => outlook(world, lang).sentence.into(),
+        (Mode::Multi, ..) => kit::unstable_leadership::<PaxosLesson>(aftermath, [is_prepare, is_victory], lang)
+            .unwrap_or_else(|| outlook(world, lang).sentence.into()),
+        (_, None, None) => outlook(world, lang).sentence.into(),
         (_, Some(choice), Some(Attempt { sentence, reaches_quorum: false })) => {
             Conclusion::from(choice).then(&sentence, lang)
         }
@@ -35,6 +39,39 @@ pub fn conclusion(aftermath: &Aftermath<Paxos>, lang: Lang) -> Conclusion {
         }
         (_, None, Some(Attempt { sentence, .. })) => sentence.into(),
     }
+}
+
+fn is_prepare(note: &Note) -> bool {
+    matches!(note, Note::Prepared { .. })
+}
+
+fn is_victory(note: &Note) -> bool {
+    matches!(note, Note::BecameLeader { .. })
+}
+
+/// What stood in the way in a trial of Multi-Paxos in which no write succeeded.
+pub fn obstacle(played: &Played<Paxos>, lang: Lang) -> Option<String> {
+    let (world, paxos) = (played.world, played.world.protocol());
+    if let Some(leader) = paxos.proposers().find(|id| has_quorum(world, *id)) {
+        if !has_quorum(played.start, leader) && !paxos.client_ids().any(|id| can_talk(world, id, leader)) {
+            let who = name(paxos, leader);
+            return Some(say!(
+                lang,
+                "{who} takes over, but reaches no client.",
+                "{who} 接任了，却联系不上任何客户端。"
+            ));
+        }
+        let turns_to = |id| world.node(id)?.client().map(|it| it.server).or_else(|| world.node(id)?.machine()?.leader);
+        return Some(kit::client_obstacle::<PaxosLesson>(world, leader, &turns_to, lang)?.trim_start().to_owned());
+    }
+    let is_heard = |id: &NodeId| paxos.proposers().any(|other| other != *id && can_deliver(world, *id, other));
+    let is_unopposed = !played.notes().any(|(.., note)| is_prepare(note));
+    let leader = name(paxos, paxos.proposers().find(|id| is_unopposed && leads(world, *id) && is_heard(id))?);
+    Some(say!(
+        lang,
+        "{leader} leads without hearing a quorum, but the others still hear it, so none tries to take over.",
+        "领导者 {leader} 听不到法定人数的答复，但其他服务器仍能听到它，所以谁也不尝试接任。"
+    ))
 }
 
 /// Explains that a rival's earlier ballot had chosen the value, so a later ballot had to adopt it. `None` if that

@@ -3,7 +3,6 @@
 //! `Mode::Single` chooses one value; `Mode::Multi` has a leader and chooses a sequence of commands. `can_deliver` tests
 //! a link in one direction, and `can_talk` in both.
 
-use crate::PaxosLesson;
 use crate::protocol::{FIRST_INSTANCE, Message, Mode, Paxos, Roles, Variant, Vote};
 use crate::story::{chosen, leads};
 use crate::view::{name, names, value_words};
@@ -30,7 +29,7 @@ pub fn votes_needed(paxos: &Paxos) -> usize {
 }
 
 /// Whether a leader reaches a quorum of acceptors that would still accept in its ballot.
-fn has_quorum(world: &World<Paxos>, id: NodeId) -> bool {
+pub fn has_quorum(world: &World<Paxos>, id: NodeId) -> bool {
     let paxos = world.protocol();
     let machine = |id| world.node(id).and_then(|node| node.machine());
     let ballot = machine(id).map(|leader| leader.proposer.ballot);
@@ -59,14 +58,14 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
         if !apart.is_empty() {
             sentence += &say!(lang, " But {} cannot talk with it.", "但 {} 无法与它通信。", names(paxos, &apart, lang));
         }
-        let turns_to = |id| {
-            let node = world.node(id)?;
-            node.client().map(|client| client.server).or_else(|| node.machine()?.leader)
-        };
-        let obstacle = kit::client_obstacle::<PaxosLesson>(world, id, &turns_to, lang);
-        let is_promised = obstacle.is_none() && apart.len() < paxos.client_ids().count();
-        sentence.extend(obstacle);
-        return Outlook::new(Some(id), sentence).promising_if(is_promised);
+        let facts = say!(
+            lang,
+            "{leader} leads and reaches {count} of {all} acceptors.",
+            "{leader} 是领导者，能联系上 {all} 个接受者中的 {count} 个。"
+        );
+        return Outlook::new(Some(id), sentence)
+            .resting_on(facts)
+            .promising_if(apart.len() < paxos.client_ids().count());
     }
     let need = promises.max(votes);
     let with_quorum: Vec<NodeId> = paxos.proposers().filter(|id| reach(*id) >= need).collect();
@@ -82,7 +81,6 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
             "A ballot needs {need} of {all} acceptors. {who} can reach at least {least}, enough to complete one.",
             "一轮提案需要 {all} 个接受者中的 {need} 个。{who} 至少能联系上 {least} 个，足以完成提案。"
         ),
-        // A proposer that still hears a leader does not try to lead, so the sentence does not say that it will.
         (Some(least), Mode::Multi) => say!(
             lang,
             "No running leader has a quorum. {who} can reach at least {least} of {all} acceptors, enough to lead.",
@@ -123,8 +121,10 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     // A proposer that learns a chosen value answers without a ballot.
     let may_know_value = paxos.mode == Mode::Single
         && paxos.machine_ids().any(|id| leads(world, id) || !world.slots()[id.index()].disk.votes.is_empty());
-    Outlook::new(None, choice_without_proposer(world, lang).unwrap_or_default() + &sentence)
-        .promising_if(paxos.mode == Mode::Single && !with_quorum.is_empty())
+    let choice = choice_without_proposer(world, lang).unwrap_or_default();
+    Outlook::new(None, choice.clone() + &sentence)
+        .resting_on(choice.trim_end().to_owned())
+        .promising_if(!with_quorum.is_empty())
         .denying_if(with_quorum.is_empty() && promises == votes && !may_know_value)
 }
 

@@ -11,11 +11,12 @@ use crate::protocol::{FIRST_INSTANCE, Message, Mode, Note, Paxos, Phase, Request
 use crate::view::{fruitless, value_words};
 use crate::{PaxosLesson, experiments, outlook, tasks};
 use engine::i18n::{Lang, say};
+use engine::protocols::register::{Command, Key};
 use engine::sim::{Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::playground::Played;
-use kit::session::{Aftermath, Conclusion, Outlook, Seen, SeenMessage, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Seen, SeenMessage, Teaching, TrialRequest};
 use kit::{find_in_notes, noted, register};
 
 type Script = kit::session::story::Script<Paxos>;
@@ -35,6 +36,18 @@ impl Teaching for PaxosLesson {
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.ballot_timeout)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the ballot timeout", "提案的超时时间")
+    }
+    fn trial_request(paxos: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(match paxos.mode {
+            Mode::Single => TrialRequest::new(("proposal", "提议"), |_| true),
+            Mode::Multi => TrialRequest::new(("write", "写入"), |it| {
+                matches!(it, Request::Ask(Command::Put { key: Key(0), .. }))
+            })
+            .explained_by(crate::conclusion::obstacle),
+        })
     }
     fn outlook(world: &World<Paxos>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

@@ -12,7 +12,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Lie, Micros, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Conclusion, Outlook, Seen, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Seen, Teaching, TrialRequest};
 use kit::{ask, count_reachable, find_in_notes, is_awake};
 
 type Script = kit::session::story::Script<Pbft>;
@@ -30,6 +30,9 @@ impl Teaching for This {
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.timeout)
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("request", "请求"), |_| true))
     }
     fn outlook(world: &World<Pbft>, lang: Lang) -> Option<Outlook> {
         let pbft = world.protocol();

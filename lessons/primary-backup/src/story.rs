@@ -18,7 +18,7 @@ use engine::sim::{Input, Micros, NodeId, Record, What, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
 use kit::session::story::Pins;
-use kit::session::{Outlook, Params, Prediction, Seen, Teaching};
+use kit::session::{Outlook, Params, Prediction, Seen, Teaching, TrialRequest};
 use kit::{NO, Question, YES, register};
 use kit::{ask, can_talk, crashed, is_down, no_or_yes, node_option_index, node_options, restarted};
 
@@ -31,6 +31,12 @@ impl Teaching for This {
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.server.dead_time())
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the silence that the view service allows", "视图服务允许的沉默时间")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("write", "写入"), |it| matches!(it, Command::Put { key: Key(0), .. })))
     }
     fn outlook(world: &World<Store>, lang: Lang) -> Option<Outlook> {
         outlook::outlook(world, lang)

@@ -13,7 +13,7 @@ use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{answers, ask, join_with, sent};
 
 type Script = kit::session::story::Script<Quorums>;
@@ -36,6 +36,14 @@ impl Teaching for This {
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.deadline)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the timeout for a quorum", "等待法定人数的时限")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("request", "请求"), |it| {
+            matches!(it, Request::Ask(Command::Put(_) | Command::Get, _))
+        }))
     }
     fn outlook(world: &World<Quorums>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

@@ -6,26 +6,30 @@
 //! Each `explain_*` function looks in the records for one course of events, and returns `None` if it did not happen. A
 //! request is identified by its client and its sequence number.
 
-use crate::outlook::{Reach, best_connected, can_talk, client_obstacle, outlook};
+use crate::RaftLesson;
+use crate::outlook::{Reach, best_candidate, best_connected, can_talk, is_open, outlook, runs};
 use crate::protocol::{FIRST_EDITION, Message, Note, Raft, Reply};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, RecordId, What};
+use kit::session::playground::Played;
 use kit::session::{Aftermath, Conclusion};
 
-/// Picks the first explanation that applies: a replaced log entry, a harmless dropped message, an election forced by a
+/// Picks the first explanation that applies: leaders that come and go, a replaced log entry, a harmless dropped message, an election forced by a
 /// returning server, or an ordinary election. Without a working leader, or if none applies, it falls back on the
 /// outlook, which describes only the present state.
 pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> Conclusion {
     let (world, raft) = (aftermath.world, aftermath.world.protocol());
     let serves =
         |(id, reach): &(NodeId, Reach)| reach.is_majority() && raft.client_ids().any(|it| can_talk(world, *id, it));
-    let Some((leader, Reach { reached, all })) = best_connected(world, &|id| leads(world, id)).filter(serves) else {
-        return explain_failed_elections(aftermath, lang).unwrap_or_else(|| outlook(world, lang).sentence.into());
-    };
-    if client_obstacle(world, leader, lang).is_some() {
-        return outlook(world, lang).sentence.into();
+    let is_candidacy = |note: &Note| matches!(note, Note::BecameCandidate { .. });
+    let is_victory = |note: &Note| matches!(note, Note::BecameLeader { .. });
+    if let Some(unstable) = kit::unstable_leadership::<RaftLesson>(aftermath, [is_candidacy, is_victory], lang) {
+        return unstable;
     }
+    let Some((leader, Reach { reached, all })) = best_connected(world, &|id| leads(world, id)).filter(serves) else {
+        return outlook(world, lang).sentence.into();
+    };
     let majority = all / 2 + 1;
     if let Some(sentence) = explain_replaced_entry(aftermath, leader, lang)
         .or_else(|| explain_dropped_message(aftermath, leader, (majority, all), lang))
@@ -38,27 +42,50 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> Conclusion {
     Conclusion::new(explain_election(aftermath, leader, Reach { reached, all }, lang), &[won])
 }
 
-/// Why nobody leads although a candidate could reach a majority: its elections run out of time.
-fn explain_failed_elections(aftermath: &Aftermath<Raft>, lang: Lang) -> Option<Conclusion> {
-    let world = aftermath.world;
-    let (able, _) = best_connected(world, &|_| true).filter(|(_, reach)| reach.is_majority())?;
-    let since_victory = aftermath.noted().rev().take_while(|(.., note)| !matches!(note, Note::BecameLeader { .. }));
-    let mut candidacies = since_victory.filter(|(_, id, note)| {
-        matches!(note, Note::BecameCandidate { .. }) && (*id == able || can_talk(world, able, *id))
-    });
-    // A repair makes the failures before it irrelevant.
-    let is_repair = |input: &Input| !input.is_fault() && !matches!(input, Input::Request(..));
-    let is_repaired =
-        aftermath.records.iter().any(|it| matches!(&it.what, What::Input { input, .. } if is_repair(input)));
-    candidacies.nth(usize::from(world.protocol().servers))?;
-    let is_leaderless = !is_repaired && !world.protocol().server_ids().any(|id| leads(world, id));
-    is_leaderless.then(|| {
-        let sentence = say!(
+/// What stood in the way in a trial in which no write succeeded.
+pub fn obstacle(played: &Played<Raft>, lang: Lang) -> Option<String> {
+    let (world, raft) = (played.world, played.world.protocol());
+    let follows = |id| world.node(id)?.server()?.leader;
+    let has_noted = |is: fn(&Note) -> bool| played.notes().any(|(.., note)| is(note));
+    if let Some((leader, _)) = best_connected(world, &|id| leads(world, id)).filter(|(_, it)| it.is_majority()) {
+        if !leads(played.start, leader) && !raft.client_ids().any(|id| can_talk(world, id, leader)) {
+            return Some(say!(
+                lang,
+                "S{leader} is elected, but reaches no client.",
+                "S{leader} 当选了，却联系不上任何客户端。"
+            ));
+        }
+        let turns_to = |id| world.node(id)?.client().map(|client| client.server).or_else(|| follows(id));
+        return Some(kit::client_obstacle::<RaftLesson>(world, leader, &turns_to, lang)?.trim_start().to_owned());
+    }
+    let (candidate, _) = best_candidate(world).filter(|_| !has_noted(|it| matches!(it, Note::BecameLeader { .. })))?;
+    let (log, voters) = (|id: NodeId| &world.slots()[id.index()].disk.log, raft.server_ids());
+    let voters = Vec::from_iter(voters.filter(|id| can_talk(world, candidate, *id)));
+    let hears_leader = |id: &NodeId| {
+        let leader = follows(*id).filter(|it| it != id && leads(world, *it) && runs(world, *it))?;
+        is_open(world, leader, *id).then_some((*id, leader))
+    };
+    let is_ahead = |id: &&NodeId| !log(**id).no_newer_than(log(candidate).last_index(), log(candidate).last_term());
+    let (needed, ahead) = (Reach::of(world, candidate).all / 2 + 1, Vec::from_iter(voters.iter().filter(is_ahead)));
+    let has_stood = has_noted(|it| matches!(it, Note::BecameCandidate { .. } | Note::AskedForPreVotes { .. }));
+    Some(match voters.iter().find_map(hears_leader) {
+        Some((_, leader)) if !has_stood => say!(
             lang,
-            "Nobody leads. Timers keep running out, each new term unseats whoever led or stood before, and no candidate has got enough votes in time.",
-            "没有领导者。计时器不断超时，每个新任期都让之前的领导者或候选人下台，还没有候选人及时得到足够的票。"
-        );
-        sentence.into()
+            "The others that run still hear S{leader}, so they call no election.",
+            "其他运行中的服务器仍能听到 S{leader}，所以不发起选举。"
+        ),
+        Some((voter, leader)) => say!(
+            lang,
+            "Nobody is elected: S{voter} still hears S{leader}, and backs no rival.",
+            "没有服务器当选：S{voter} 仍能听到 S{leader}，不支持其他候选人。"
+        ),
+        None if voters.len() < needed + ahead.len() && !ahead.is_empty() => say!(
+            lang,
+            "Nobody is elected: S{candidate} reaches a majority, but its log is behind, so S{} refuses it.",
+            "没有服务器当选：S{candidate} 能联系到多数派，但它的日志落后，所以 S{} 拒绝投票。",
+            ahead[0]
+        ),
+        None => say!(lang, "Timers keep running out, and nobody is elected.", "计时器不断超时，却没有服务器当选。"),
     })
 }
 

@@ -36,7 +36,7 @@ impl Reach {
 const TOTAL_LOSS_PPM: u32 = 1_000_000;
 
 /// `Power::Off` counts too: such a node has not crashed, but has yet to boot.
-fn runs(world: &World<Raft>, id: NodeId) -> bool {
+pub fn runs(world: &World<Raft>, id: NodeId) -> bool {
     world.slot(id).is_some_and(|slot| matches!(slot.power, Power::Up | Power::Off))
 }
 
@@ -46,27 +46,9 @@ pub fn can_talk(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
     runs(world, other) && is_open(world, id, other) && is_open(world, other, id)
 }
 
-fn is_open(world: &World<Raft>, from: NodeId, to: NodeId) -> bool {
+pub fn is_open(world: &World<Raft>, from: NodeId, to: NodeId) -> bool {
     let network = world.network();
     network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < TOTAL_LOSS_PPM
-}
-
-/// Whether a leader's heartbeats keep every other running server from an election, although it has no majority.
-fn prevents_elections(world: &World<Raft>, leader: NodeId) -> bool {
-    let (raft, term) = (world.protocol(), |id: NodeId| world.slots()[id.index()].disk.current_term);
-    let mut others = raft.server_ids().filter(|id| *id != leader && runs(world, *id));
-    !raft.check_quorum && others.all(|id| is_open(world, leader, id) && term(id) <= term(leader))
-}
-
-/// Why no client that reaches this server, the leader or a candidate, is sure to be served.
-pub fn client_obstacle(world: &World<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
-    let turns_to = |id| {
-        let node = world.node(id)?;
-        // With this option, an old leader is about to step down.
-        let will_stay = |it: &NodeId| *it == leader || !world.protocol().check_quorum;
-        node.client().map(|client| client.server).or_else(|| node.server()?.leader.filter(will_stay))
-    };
-    kit::client_obstacle::<RaftLesson>(world, leader, &turns_to, lang)
 }
 
 /// The best connected of the running, eligible servers. Reaching a majority counts first, then being the current
@@ -87,6 +69,7 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
     };
     let leader = best_connected(world, &|id| leads(world, id));
     let mut sentence = say!(lang, "No running server leads.", "运行中的服务器里没有领导者。");
+    let mut facts = String::new();
     if let Some((id, reach)) = leader {
         let (name, count) = (RaftLesson::name(world, id), count(reach));
         let is_one_way = |other| runs(world, other) && is_open(world, id, other) != is_open(world, other, id);
@@ -97,30 +80,19 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
             // Some broken variants commit all the same.
             (false, _) => lang.pick("but Raft needs a majority to commit", "而 Raft 需要多数派才能提交"),
         };
+        facts =
+            say!(lang, "{name} leads and reaches {count}{both_ways}.", "领导者 {name} 能{both_ways}联系到 {count}。");
         sentence = say!(
             lang,
             "{name} leads and reaches {count}{both_ways}, {end}.",
             "领导者 {name} 能{both_ways}联系到 {count}，{end}。"
         );
     }
-    let serves = |id| raft.client_ids().any(|client| can_talk(world, id, client));
     // The server that could commit, now or after an election.
     let mut able = leader.filter(|(_, reach)| reach.is_majority());
     if able.is_none() {
-        let may_stand = |id| {
-            world.slot(id).is_some_and(|slot| {
-                let server = slot.node.as_ref().and_then(|node| node.server());
-                server.is_none_or(|server| raft.may_stand(server, &slot.disk.log, id))
-            })
-        };
-        able = best_connected(world, &may_stand).filter(|(_, reach)| reach.is_majority());
-        if let Some((id, _)) = leader.filter(|(id, _)| able.is_some() && prevents_elections(world, *id)) {
-            let why = lang.pick(
-                " The others that run still hear it, so they see no need for an election.",
-                "其他运行中的服务器仍能听到它，所以它们认为不需要选举。",
-            );
-            return Outlook::new(Some(id), sentence + why);
-        }
+        able = best_candidate(world);
+        facts.clone_from(&sentence);
         sentence += &match able {
             Some((_, reach)) => say!(
                 lang,
@@ -135,11 +107,22 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
             ),
         };
     }
-    let obstacle = able.and_then(|(id, _)| client_obstacle(world, id, lang));
-    let is_promised = obstacle.is_none() && able.is_some_and(|(id, _)| serves(id));
-    // Before an election, the sentence says only that somebody can win.
-    sentence.extend(obstacle.filter(|_| leader.is_some_and(|(_, reach)| reach.is_majority())));
-    Outlook::new(leader.map(|(id, _)| id), sentence).promising_if(is_promised).denying_if(able.is_none())
+    let has_client = |id| raft.client_ids().any(|client| can_talk(world, id, client));
+    // A working leader without a client gets a sentence that promises nothing.
+    let is_promised = able.is_some_and(|(id, _)| has_client(id) || !leads(world, id));
+    let outlook = Outlook::new(leader.map(|(id, _)| id), sentence).resting_on(facts);
+    outlook.promising_if(is_promised).denying_if(able.is_none())
+}
+
+/// The best connected server that may stand for election, if it reaches a majority.
+pub fn best_candidate(world: &World<Raft>) -> Option<(NodeId, Reach)> {
+    let may_stand = |id| {
+        world.slot(id).is_some_and(|slot| {
+            let server = slot.node.as_ref().and_then(|node| node.server());
+            server.is_none_or(|server| world.protocol().may_stand(server, &slot.disk.log, id))
+        })
+    };
+    best_connected(world, &may_stand).filter(|(_, reach)| reach.is_majority())
 }
 
 /// The label of one side of a partition: how many members run there. If the side has a leader, its log says who the

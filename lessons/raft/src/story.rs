@@ -14,10 +14,11 @@ use super::{RaftLesson, experiments, outlook, tasks};
 use crate::protocol::{Change, Command, Raft, Role};
 use crate::setup::LEADER_ROLE;
 use engine::i18n::Lang;
+use engine::protocols::register::Key;
 use engine::sim::{Micros, NodeId, World};
 use kit::register;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Conclusion, Outlook, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Raft>;
 type Card = kit::session::story::Card<Raft>;
@@ -32,6 +33,15 @@ impl Teaching for RaftLesson {
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.election_timeout_min)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the shortest election timeout", "最短的选举超时")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("write", "写入"), |it| matches!(it, Command::Put { key: Key(0), .. }))
+                .explained_by(crate::conclusion::obstacle),
+        )
     }
     fn outlook(world: &World<Raft>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

@@ -5,8 +5,10 @@
 
 use crate::parts::{Plant, count, is_active, lie, module};
 use crate::protocol::{HOLLOW, OFF, STUCK, Variant};
+use crate::protocol::{Node, Redundancy};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
+use engine::sim::{Record, What};
 use kit::session::Outlook;
 use kit::{can_deliver, can_talk, is_awake};
 
@@ -14,6 +16,11 @@ use kit::{can_deliver, can_talk, is_awake};
 fn is_useful(world: &Plant, id: NodeId) -> bool {
     let works = module(world, id).is_none_or(|it| !it.is_halted());
     works && !matches!(lie(world, id), HOLLOW | STUCK) && can_talk(world, id, world.protocol().front())
+}
+
+/// Whether a record brings a client the front end's answer that it was served.
+pub fn is_client_served(world: &Plant, record: &Record<Redundancy>) -> bool {
+    matches!(record.what, What::Delivered { to, .. } if matches!(world.node(to), Some(Node::Client(Some(true)))))
 }
 
 /// Says whether the front end, F, gets enough results. Then adds any client that is cut off and, if modules wear

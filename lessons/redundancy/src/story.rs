@@ -13,7 +13,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId, Payload};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{find_in_notes, node_option_index, node_options, noted};
 
 type Script = kit::session::story::Script<Redundancy>;
@@ -28,6 +28,16 @@ impl Teaching for This {
 
     fn timeout(_: &Self::P) -> Option<Micros> {
         Some(crate::protocol::DEADLINE)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the deadline of a job", "任务的时限")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("request", "请求"), |it| *it == Ask::Work)
+                .sent_by(|world, id| world.protocol().clients().contains(&id))
+                .shown_by(crate::outlook::is_client_served),
+        )
     }
     fn outlook(world: &Plant, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

@@ -6,13 +6,13 @@ mod storm;
 
 use super::view::{chart, measured};
 use super::{RetryLesson, experiments, outlook, tasks};
-use crate::protocol::{Client, FIRST_CLIENT, Node, Request, Retry, SERVICE};
+use crate::protocol::{Client, FIRST_CLIENT, Node, Reply, Request, Retry, SERVICE};
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId, Power, Record, What, World};
 use kit::answers;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Conclusion, Gauge, Outlook, Past, Seen, Teaching};
+use kit::session::{Aftermath, Conclusion, Gauge, Outlook, Past, Seen, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Retry>;
 type Card = kit::session::story::Card<Retry>;
@@ -26,6 +26,15 @@ impl Teaching for RetryLesson {
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         Some(protocol.timeout)
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the timeout of an attempt", "单次尝试的超时")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("payment", "付款"), |it| matches!(it, Request::Pay { .. }))
+                .answered_with(|it| matches!(it, Reply::Paid { .. })),
+        )
     }
     fn outlook(world: &World<Retry>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

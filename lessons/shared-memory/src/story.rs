@@ -14,7 +14,7 @@ use engine::protocols::register::Command;
 use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{add_once, ask};
 
 type Script = kit::session::story::Script<Abd>;
@@ -27,6 +27,9 @@ impl Teaching for This {
     kit::teaching!([one_writer, several_writers], tasks);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(TrialRequest::<Self::P>::new(("operation", "操作"), |_| true))
+    }
     fn outlook(world: &World<Abd>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

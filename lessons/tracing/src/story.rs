@@ -12,7 +12,7 @@ use engine::i18n::Lang;
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Outlook, Seen, Teaching};
+use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{ask, inputs, notes};
 
 type Script = kit::session::story::Script<Tracing>;
@@ -30,6 +30,15 @@ impl Teaching for This {
     }
     // An order makes five calls, one after another.
     const ROUND_TRIPS: u64 = 6;
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the timeout of a call", "一次调用的超时时间")
+    }
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("order", "订单"), |it| *it == Request::Ask(Ask::Order))
+                .answered_with(|it| it.ok),
+        )
+    }
     fn outlook(world: &World<Tracing>, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
     }

@@ -68,16 +68,15 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
         ),
         false => say!(lang, "Transfers can commit.", "转账可以提交。"),
     };
-    Outlook::new(
-        Some(coordinator_id),
-        say!(
-            lang,
-            "T is in touch with {banks_reached} of {all} banks and {clients_reached} of {clients} clients. {effect}",
-            "T 与 {banks_reached}/{all} 家银行、{clients_reached}/{clients} 个客户端互通。{effect}"
-        ),
-    )
-    .promising_if(!misses_a_bank && !banks(world).any(is_frozen))
-    .denying_if(clients_reached == 0)
+    let facts = say!(
+        lang,
+        "T is in touch with {banks_reached} of {all} banks and {clients_reached} of {clients} clients.",
+        "T 与 {banks_reached}/{all} 家银行、{clients_reached}/{clients} 个客户端互通。"
+    );
+    Outlook::new(Some(coordinator_id), facts.clone() + lang.pick(" ", "") + &effect)
+        .resting_on(facts)
+        .promising_if(!misses_a_bank && !banks(world).any(is_frozen))
+        .denying_if(clients_reached == 0)
 }
 
 /// The caption for one side of a partition.

@@ -10,13 +10,13 @@ use super::queries::{
     locks, opening_total, pending, rounds,
 };
 use super::{TransactionsLesson as This, experiments, tasks};
-use crate::protocol::{Body, Mode, Phase, Request, State, Transactions, Tx};
+use crate::protocol::{Body, Mode, Phase, Reason, Reply, Request, State, Transactions, Tx};
 use crate::view::current;
 use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Conclusion, Outlook, Seen, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Seen, Teaching, TrialRequest};
 use kit::{ask, crash_role, crashed, everybody_runs};
 
 type Script = kit::session::story::Script<Transactions>;
@@ -39,7 +39,19 @@ impl Teaching for This {
         crate::conclusion::conclusion(aftermath, lang)
     }
     fn timeout(protocol: &Self::P) -> Option<Micros> {
-        Some(protocol.step_timeout)
+        Some(if protocol.mode == Mode::Saga { protocol.step_timeout } else { protocol.vote_timeout() })
+    }
+    fn timeout_name(_: &Self::P, lang: Lang) -> &'static str {
+        lang.pick("the coordinator's timeout", "协调者的超时时间")
+    }
+    // An account may run out of money during the trial, which says nothing about the faults.
+    fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(
+            TrialRequest::<Self::P>::new(("transfer between B1 and B2", " B1 与 B2 之间的转账"), |it| {
+                matches!(it, Request::Move(..))
+            })
+            .answered_with(|it| matches!(it, Reply::Committed | Reply::Aborted(Reason::Funds))),
+        )
     }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(crate::outlook::outlook(world, lang))

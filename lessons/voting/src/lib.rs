@@ -21,6 +21,7 @@ mod story;
 mod tasks;
 #[cfg(test)]
 mod tests;
+mod trial;
 mod view;
 mod words;
 

@@ -182,8 +182,8 @@ fn byzantine_outlook(protocol: &Byzantine, world: &World, lang: Lang) -> Outlook
     };
     let sentence = say!(
         lang,
-        "With {faulty} of {all} generals lying, stopped or unheard, the loyal ones {verdict}: their vote withstands {most}.",
-        "{all} 个将军中有 {faulty} 个说谎、停止或消息送不到，忠诚者{verdict}：表决能容忍 {most} 个。"
+        "In the next battle, with {faulty} of {all} generals lying, stopped or unheard, the loyal ones {verdict}: their vote withstands {most}.",
+        "下一场战斗，{all} 个将军中有 {faulty} 个说谎、停止或消息送不到，忠诚者{verdict}：表决能容忍 {most} 个。"
     );
     Outlook::new(None, sentence).promising_if(faulty <= most.into())
 }

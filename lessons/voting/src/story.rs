@@ -16,7 +16,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId};
 use kit::each_asks;
 use kit::session::experiment::Experiment;
-use kit::session::{Aftermath, Conclusion, Outlook, Teaching};
+use kit::session::{Aftermath, Conclusion, Outlook, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Voting>;
 type Card = kit::session::story::Card<Voting>;
@@ -34,6 +34,16 @@ impl Teaching for VotingLesson {
             Voting::Quorum(it) => it.retry,
             Voting::Byzantine(it) => it.delay_max + it.delay_max,
         })
+    }
+    fn timeout_name(protocol: &Self::P, lang: Lang) -> &'static str {
+        match protocol {
+            Voting::Majority(_) => lang.pick("the voter's deadline", "表决器的时限"),
+            Voting::Quorum(_) => lang.pick("the client's timeout", "客户端的超时时间"),
+            Voting::Byzantine(_) => lang.pick("the time of two rounds", "两轮的时间"),
+        }
+    }
+    fn trial_request(protocol: &Self::P) -> Option<TrialRequest<Self::P>> {
+        Some(crate::trial::request(protocol))
     }
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))

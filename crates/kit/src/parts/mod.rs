@@ -4,6 +4,7 @@ mod acts;
 mod asking;
 mod boxes;
 mod checklist;
+mod elections;
 mod goals;
 mod histories;
 pub mod layouts;
@@ -30,6 +31,7 @@ pub use acts::{
 pub use asking::{NO, Question, YES, bilingual, each_asks, no_or_yes};
 pub use boxes::boxed;
 pub use checklist::{Checklist, LineKind, Lines, Memory};
+pub use elections::unstable_leadership;
 pub use goals::{breaks, goal, solves, when, when_lasting, when_remembered};
 pub use histories::judged_counter;
 pub use lists::{add_once, join_with};

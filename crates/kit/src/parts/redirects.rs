@@ -9,8 +9,10 @@ use engine::i18n::{Lang, say};
 use engine::protocols::client::Serves;
 use engine::sim::{NodeId, World};
 
-/// Why no client is sure to be served by `leader`, a server that reaches a quorum and leads or could lead. It is `None` if
-/// one is sure, or if none can talk with that server at all.
+/// Says that redirects keep the clients from `leader`, a server that reaches a quorum and leads or could lead. It is `None`
+/// if one will find it, or if none can talk with it at all. The English text begins with a space.
+///
+/// The two remedies that it names are those of section 6.2 of Ongaro's dissertation.
 ///
 /// `turns_to` gives the server that a client asks, or the leader that a server names. Only a leader names itself.
 pub fn client_obstacle<L: Picture<P: Serves>>(
@@ -45,29 +47,12 @@ pub fn client_obstacle<L: Picture<P: Serves>>(
         }
         found
     };
-    let is_contested = asked_in_turn.iter().any(|id| {
-        let follows = turns_to(*id) == Some(leader) && can_deliver(world, leader, *id);
-        !follows && leaders_side().any(|it| can_deliver(world, *id, it))
-    });
-    let mut obstacle = None;
-    for client in world.ids().filter(|id| *id >= first_client && can_talk(world, leader, *id)) {
-        let name = L::name(world, client);
-        let misses_a_server = || asked_in_turn.iter().any(|id| !is_apart(*id) && !can_talk(world, client, *id));
-        obstacle = Some(match redirect_loop(client) {
-            Some((old, follower)) => say!(
-                lang,
-                " But {name} cannot find it. When the old leader, {0}, does not answer, {name} tries {1}, which sends it back to {0}.",
-                "但 {name} 找不到它。旧领导者 {0} 不答复时，{name} 改问 {1}，而后者又让它去找 {0}。",
-                L::name(world, old),
-                L::name(world, follower)
-            ),
-            None if is_contested && misses_a_server() => say!(
-                lang,
-                " But the next leader may be one that {name} cannot reach.",
-                "但下一任领导者可能是 {name} 联系不上的服务器。"
-            ),
-            None => return None,
-        });
-    }
-    obstacle
+    let mut clients = world.ids().filter(|id| *id >= first_client && can_talk(world, leader, *id));
+    let (client, (old, follower)) = clients.try_fold(None, |_, id| Some(Some((id, redirect_loop(id)?))))??;
+    let [name, old, follower] = [client, old, follower].map(|id| L::name(world, id));
+    Some(say!(
+        lang,
+        " When the old leader, {old}, does not answer, {name} tries {follower}, which sends it back. This client asks servers in a fixed order; a real one can pick at random, and a real leader can step down without a majority.",
+        "旧领导者 {old} 不答复时，{name} 改问 {follower}，又被指回 {old}。这里的客户端按固定顺序询问服务器；真实的客户端可以随机挑选，真实的领导者失去多数派后也可以主动退位。"
+    ))
 }

@@ -68,18 +68,19 @@ pub use lesson::story;
 pub use lesson::traits::{
     Claims, Lesson, MessageOf, NoteOf, Picture, ReadHistory, ReplyOf, RequestOf, Taught, Teaching, TimerOf, Wording,
 };
+pub use lesson::trial::TrialRequest;
 #[doc(hidden)]
 pub use narration::account::{Account, Chapter};
 #[doc(hidden)]
 pub use narration::lines::Line as AccountLine;
-#[doc(hidden)]
-pub use narration::poor_links::outlook;
 #[doc(hidden)]
 pub use narration::reasons::reasons;
 #[doc(hidden)]
 pub use narration::report::{Consequence, Narration, Report};
 #[doc(hidden)]
 pub use narration::sentences::event_sentence;
+#[doc(hidden)]
+pub use narration::tried_outlook::outlook;
 #[doc(hidden)]
 pub use play::in_flight::{FlightRow, in_flight};
 #[doc(hidden)]

@@ -297,7 +297,7 @@ impl StagedRun {
         // The narration judges the act by simulating copies of the run with and without it. `work` must finish them.
         let mut narration = Narration::of(&*self.run, self.first_step, None).expect("the act is found");
         let never_interrupt = || false;
-        assert!(narration.work(self.run.status().now, &never_interrupt));
+        assert!(narration.work(&*self.run, &never_interrupt));
         let mut reported = account_before.clone();
         for _ in 0..SECONDS_PER_ACT {
             self.play(1.0);
@@ -307,6 +307,7 @@ impl StagedRun {
             let stays = |(old, new): (&AccountLine, &AccountLine)| new.records.starts_with(&old.records);
             assert!(old.len() <= new.len() && old.iter().zip(&new).all(stays), "the account only grows");
         }
+        assert!(narration.work(&*self.run, &never_interrupt));
         // The narration's report has the same parts in both languages.
         let [en, zh] = Lang::ALL.map(|lang| narration.report(&*self.run, self.first_step, READER_ACTS_FROM, lang));
         assert_eq!((en.conclusion.is_some(), en.gauges.len()), (zh.conclusion.is_some(), zh.gauges.len()));

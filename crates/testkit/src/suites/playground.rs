@@ -10,7 +10,7 @@ use engine::checks::{Kind, Verdict};
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, Random};
 use kit::entry::Opening;
-use kit::session::playground::{AnswerView, Outcome, Player, PlaygroundView, Tick, promise};
+use kit::session::playground::{AnswerView, Outcome, OutcomesAhead, Player, PlaygroundView, Tick, promise};
 use kit::session::{Consequence, Params, Playable, ReadingClock, Session, Viewing};
 use std::io::Write;
 
@@ -92,7 +92,7 @@ impl Trial {
         }
     }
 
-    /// Plays on until the outcomes are settled. There are none without an act.
+    /// Plays on until the outcomes are settled, or to the horizon if they keep changing. There are none without an act.
     pub fn outcomes(&mut self) -> Option<[Outcome; 2]> {
         loop {
             self.player.work(&*self.run, &|| false);
@@ -100,7 +100,11 @@ impl Trial {
             if view.is_settled {
                 return view.outcomes;
             }
-            self.wait((view.horizon? - now).max(Micros(1)));
+            match view.ahead {
+                Some(OutcomesAhead::Settle { at, .. }) => self.wait(at - now),
+                Some(OutcomesAhead::KeepChanging(_)) if Some(now) >= view.horizon => return view.outcomes,
+                _ => self.wait((view.horizon? - now).max(Micros(1))),
+            }
         }
     }
 
@@ -391,7 +395,24 @@ fn assert_links_agree(entry: &Tested, story: &Params) {
         let outcomes = trial.outcomes().expect("there is an act");
         assert_eq!(trial.reopened(entry).outcomes(), Some(outcomes), "seed {seed}");
         assert_outcomes_over_time(entry, &mut trial, &mut random, seed);
+        assert_final_outcomes_stay(&mut trial, seed);
     }
+}
+
+/// Plays the run itself on, and reads its outcomes at other times than the player's copies do.
+fn assert_final_outcomes_stay(trial: &mut Trial, seed: u64) {
+    let judgements = |trial: &mut Trial| {
+        let both = trial.present().map(|it| it.words.replace(|it: char| it.is_ascii_digit(), ""));
+        (trial.view().is_settled && trial.view().compared_at.is_none()).then_some(both)
+    };
+    trial.outcomes();
+    let Some(settled) = judgements(trial) else { return };
+    trial.wait(Micros(trial.run.pace().0 * 7 / 3));
+    let later = trial.present().map(|it| it.words.replace(|it: char| it.is_ascii_digit(), ""));
+    assert!(
+        later.iter().zip(&settled).all(|(later, then)| later.starts_with(then)),
+        "seed {seed}: {settled:?}, then {later:?}"
+    );
 }
 
 /// Asserts at two random times that each side's outcome is the one that its link gives, and that switching sides
@@ -407,7 +428,7 @@ fn assert_outcomes_over_time(entry: &Tested, trial: &mut Trial, random: &mut Ran
             let (both, view) = (trial.present(), trial.view());
             let (shown, name) = (&both[view.side], format!("seed {seed}, side {}, at {at}", view.side));
             if view.compared_at.is_none() {
-                assert_eq!(view.is_settled, Some(at) >= horizon, "{name}");
+                assert!(!view.is_settled || Some(at) >= horizon, "{name}");
                 // Without the acts that had no counterpart, a link may settle sooner, and so lack the note of a violation.
                 let own = &trial.reopened(entry).present()[view.side].words;
                 assert!(shown.words.starts_with(own) || own.starts_with(&shown.words), "{name}: {shown:?}, {own}");

@@ -206,8 +206,14 @@ pub fn playground() -> Playground<Ch> {
 fn outcome(played: &Played<Ch>, lang: Lang) -> Outcome {
     let world = played.world;
     let waiting = world.ids().find_map(|id| world.node(id)?.client()?.waiting);
-    if let Some(Op::Get(key)) = waiting.map(|it| it.op) {
-        let words = say!(lang, "the read of {key} still waits", "对 {key} 的读取仍在等待");
+    // A client sends one request at a time, so the last that began is the one that it gave up.
+    let given_up = played.records.iter().rev().find_map(|record| match record.what {
+        What::Invoked { request: Request::Do(op), .. } => Some(op),
+        _ => None,
+    });
+    let given_up = given_up.filter(|_| played.replies().next_back().is_some_and(|(.., reply)| reply.is_none()));
+    if let Some(Op::Get(key)) = waiting.map(|it| it.op).or(given_up) {
+        let words = say!(lang, "the read of {key} has no answer", "对 {key} 的读取没有得到答复");
         return Outcome::new(false, words);
     }
     let found = played.replies().rev().find_map(|(.., reply)| match reply? {

@@ -279,20 +279,17 @@ const BAD: bool = false;
 
 /// The correct and the broken run end with the same logs. They differ in whether C1 got a confirmation.
 fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
-    let (world, write) = (played.world, Command::Put { key: X, value: 2 });
     let deleted = first_note(played, |id, note| matches!((id, note), (S1 | S2, Note::Truncated { from: DISPUTED })));
-    // C1's retry can bring the write back as a new entry.
-    let has_it_again = |id| log(world, id).entries().iter().skip(DISPUTED as usize).any(|it| it.command == write);
-    let is_overwritten = deleted.is_some() && !world.protocol().server_ids().any(has_it_again);
     let committed = first_note(played, |id, note| id == S1 && matches!(note, Note::Committed { index: DISPUTED }));
-    let is_confirmed = confirmation(played).is_some();
-    match (is_confirmed, is_overwritten) {
+    // After the deletion, C1's retry can bring the write back as a new entry, and get that confirmed.
+    let is_confirmed = confirmation(played).is_some_and(|it| deleted.is_none_or(|(deleted, _)| it.id < deleted.id));
+    match (is_confirmed, deleted.is_some()) {
         (true, true) => Outcome::new(BAD, say!(lang, "x = 2 is confirmed, then overwritten", "x = 2 确认之后被覆盖")),
         (false, true) if committed.is_some() => {
             Outcome::new(BAD, say!(lang, "x = 2 is committed, then overwritten", "x = 2 提交之后被覆盖"))
         }
         (false, true) => {
-            Outcome::new(GOOD, say!(lang, "x = 2 is overwritten, never confirmed", "x = 2 被覆盖，但从未确认"))
+            Outcome::new(GOOD, say!(lang, "x = 2 is overwritten while unconfirmed", "x = 2 尚未确认就被覆盖"))
         }
         (true, false) => Outcome::neutral(say!(lang, "x = 2 is confirmed", "x = 2 已确认")),
         (false, false) => Outcome::neutral(say!(lang, "x = 2 is not confirmed", "x = 2 尚未确认")),

@@ -16,7 +16,7 @@
 //! `put(n)` is the write x = n. `numbered_on(one, all)` pins the messages `all`, and draws the pin's number on `one`.
 
 use super::parts::{
-    C1, InTerm, Nth, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, campaign, cut_link, down, elected,
+    C1, InTerm, Nth, Request, S1, S2, S3, S4, S5, X, all_servers, answer, ask_put, campaign, cut_link, down, elected,
     ensure_healed, ensure_split, first_note, fits_story, fix_delays, follows, has_cuts, has_role, heal, is_cut,
     is_served, numbered_on, put, request, requests, server, split, time_out, time_out_if_armed,
 };
@@ -229,7 +229,8 @@ fn playground() -> Playground<Raft> {
 const GOOD: bool = true;
 const BAD: bool = false;
 
-/// A playground's run is good if S1 has stayed leader and the last write is answered, and bad if that write waits.
+/// A playground's run is good if S1 has stayed leader and the last write is answered at once. It is bad if
+/// that write waits, or has waited for as long as an election timeout.
 fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let deposed = first_note(played, |id, note| id == S1 && matches!(note, Note::SteppedDown { .. }));
     let has_stayed_leader = deposed.is_none() && leads(played.world, S1);
@@ -238,9 +239,10 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
         None if has_stayed_leader => lang.pick("S1 still leads", "S1 仍是领导者"),
         None => lang.pick("S1 no longer leads", "S1 不再是领导者"),
     };
-    let is_last_write_answered = requests(played).last().map(|it| it.answer.is_some());
-    match is_last_write_answered {
-        Some(false) => Outcome::new(BAD, say!(lang, "{who}; C1 is unanswered", "{who}，C1 未获答复")),
+    let patience = played.world.protocol().election_timeout_min;
+    let is_prompt = |it: &Request| it.answer.is_some_and(|(answer, _)| answer.at - it.asked.at < patience);
+    match requests(played).last().map(is_prompt) {
+        Some(false) => Outcome::new(BAD, say!(lang, "{who}; C1 has to wait", "{who}，C1 只能等待")),
         Some(true) if has_stayed_leader => {
             Outcome::new(GOOD, say!(lang, "{who}; C1 is answered", "{who}，C1 得到答复"))
         }

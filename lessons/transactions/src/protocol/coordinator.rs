@@ -198,7 +198,7 @@ impl Coordinator<'_, '_> {
         }
         let timeout = match job.phase {
             Phase::PreCommitting => self.config.delays(2),
-            Phase::Voting => self.config.delays(4),
+            Phase::Voting => self.config.vote_timeout(),
             Phase::Stepping(_) => self.config.step_timeout,
             _ => self.config.resend(),
         };

@@ -173,6 +173,11 @@ impl Transactions {
         NodeId(self.banks + 1 + index)
     }
 
+    /// How long the coordinator waits for the votes.
+    pub(crate) fn vote_timeout(&self) -> Micros {
+        self.delays(4)
+    }
+
     /// The time between two copies of an unanswered message.
     pub fn resend(&self) -> Micros {
         self.delays(5)

@@ -122,8 +122,8 @@ impl ActExplanation {
     }
 
     /// Searches for consequences until time is up. Returns whether all are known.
-    pub fn find_consequences(&mut self, now: Micros, is_out_of_time: &dyn Fn() -> bool) -> bool {
-        self.search.as_mut().is_none_or(|(search, _)| search.work(now, is_out_of_time))
+    pub fn find_consequences(&mut self, run: &dyn Session, is_out_of_time: &dyn Fn() -> bool) -> bool {
+        self.search.as_mut().is_none_or(|(search, _)| search.work(run, is_out_of_time))
     }
 
     /// Updates the report, the guarantee, and the playground's view and next planned time.
@@ -205,8 +205,8 @@ impl ActExplanation {
 }
 
 /// The name of a playground's side (the run with or without the safeguard). A time is added if the outcome was measured
-/// at another moment, or "so far" if the outcome is not final. It is final (`is_settled`) at the `horizon`, the time by
-/// which the last act has had all its consequences.
+/// at another moment, or "so far" if the outcome is not final. It is final (`is_settled`) once the last act has had its
+/// consequences, and looking ahead finds no further change.
 pub fn side_label(view: &PlaygroundView, side: usize, strings: &PlayStrings) -> String {
     let name = &view.sides[side];
     match view.compared_at {

@@ -7,7 +7,7 @@ use super::{RunPlayer, switching};
 use crate::sim::Micros;
 use crate::strings::PlayStrings;
 use crate::ui::model::modes::Event;
-use kit::session::playground::Tick;
+use kit::session::playground::{OutcomesAhead, Tick};
 
 pub const WITH_SAFEGUARD: usize = 0;
 pub const WITHOUT_SAFEGUARD: usize = 1;
@@ -27,13 +27,21 @@ pub enum ClickerStep {
 /// The clicker's next step, or `None` outside a playground.
 pub fn next_clicker_step(player: &RunPlayer) -> Option<ClickerStep> {
     let view = player.explanation.playground()?;
-    let is_unfinished = player.modes.playground()?.is_under_way() || !view.is_settled;
+    let settles_at = match view.ahead {
+        Some(OutcomesAhead::Settle { at, .. }) => Some(at),
+        Some(OutcomesAhead::KeepChanging(_)) => view.horizon.filter(|at| *at > player.snapshot.status.now),
+        None => view.horizon,
+    };
+    let outcome_at = match player.modes.playground()?.is_under_way() {
+        true => view.horizon,
+        false => settles_at.filter(|_| !view.is_settled),
+    };
     let is_new = |index: &usize| !player.sandbox.has_clicked(*index);
     let open = view.suggestions.iter().enumerate().filter(|(_, it)| it.is_possible && !it.is_done && !it.starts_over);
     let optional = open.map(|(index, _)| index).find(is_new);
-    Some(match (view.next.filter(is_new), view.horizon) {
+    Some(match (view.next.filter(is_new), outcome_at) {
         (Some(index), _) => ClickerStep::Suggestion(index),
-        (None, Some(at)) if is_unfinished => ClickerStep::Outcome(at),
+        (None, Some(at)) => ClickerStep::Outcome(at),
         _ if view.side == WITH_SAFEGUARD && !player.sandbox.has_compared_sides() => ClickerStep::OtherSide,
         _ => optional.map_or(ClickerStep::Leave, ClickerStep::OptionalSuggestion),
     })

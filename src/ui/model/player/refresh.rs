@@ -81,7 +81,7 @@ impl RunPlayer {
         let is_out_of_time = self.platform.budget(SEARCH_BUDGET_MS);
         let is_comparison_done =
             self.modes.playground_mut().is_none_or(|playground| playground.work(&**run, &is_out_of_time));
-        let is_complete = is_comparison_done && self.explanation.find_consequences(run.status().now, &is_out_of_time);
+        let is_complete = is_comparison_done && self.explanation.find_consequences(&**run, &is_out_of_time);
         if !is_complete {
             self.outbox.emit(Effect::ComputeExplanationSoon);
         }

@@ -44,7 +44,8 @@ pub fn conditions(run: &dyn Session, task: &str) -> Vec<Option<bool>> {
 }
 
 pub fn skip(player: &mut RunPlayer) {
-    let outcome_at = player.explanation.playground().filter(|view| !view.is_settled).and_then(|view| view.horizon);
+    let horizon = player.explanation.playground().filter(|view| !view.is_settled).and_then(|view| view.horizon);
+    let outcome_at = horizon.filter(|at| *at > player.snapshot.status.now);
     let consequence_at = player.explanation.report().and_then(|report| report.next_at);
     let target = outcome_at.map(Target::Time).or_else(|| task_target(player)).or(consequence_at.map(Target::Time));
     if player.snapshot.status.at_limit {

@@ -18,3 +18,4 @@ pub(super) mod service;
 pub(super) mod spans;
 pub mod story;
 pub(super) mod traits;
+pub(super) mod trial;

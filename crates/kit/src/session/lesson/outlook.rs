@@ -12,14 +12,16 @@ pub struct Outlook {
     pub sentence: String,
     /// What that says about new requests.
     pub progress: Progress,
+    /// What is said instead of the sentence if the trial does not bear it out.
+    pub(crate) facts: String,
 }
 
-/// What an outlook says about new requests, if no further fault or repair happens. A test plays on to check it.
+/// What an outlook says about new requests, if no further fault or repair happens. It is shown only if a trial
+/// agrees: see [`crate::session::Teaching::trial_request`].
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Progress {
-    /// If clients keep asking, some request succeeds. A lesson may ignore slow and lossy links here: the account
-    /// withdraws a promise that depends on one.
+    /// If clients keep asking, some request succeeds. A lesson need only ask who reaches whom here.
     Promised,
     /// None succeeds.
     Denied,
@@ -30,7 +32,12 @@ pub enum Progress {
 impl Outlook {
     /// A sentence about this node, which neither promises progress nor denies it.
     pub fn new(node: Option<NodeId>, sentence: String) -> Self {
-        Self { node, sentence, progress: Progress::Unstated }
+        Self { node, sentence, progress: Progress::Unstated, facts: String::new() }
+    }
+
+    /// Gives what the sentence says of the present, without its promise or denial. That stays if the trial disagrees.
+    pub fn resting_on(self, facts: String) -> Self {
+        Self { facts, ..self }
     }
 
     /// Declares that the sentence promises progress, if the condition holds.

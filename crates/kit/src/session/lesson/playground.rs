@@ -171,7 +171,7 @@ pub struct Playground<P: Protocol> {
 
 impl<P: Protocol> Playground<P> {
     /// The `outcome` must be true at any moment, after any acts of the learner's. Until `settles_in` after the last input,
-    /// the page adds “so far” to it, and shows it as neither good nor bad.
+    /// and for as long as it will still change, the page adds “so far” to it, and shows it as neither good nor bad.
     ///
     /// `explain` gives at most three sentences on what has happened so far. It is asked only while all acts are
     /// suggested ones, each done once, in any order. Other acts are narrated as in free play.

@@ -18,6 +18,7 @@ use super::samples::{Past, Sampling};
 use super::service::Service;
 use super::spans::ReadSpans;
 use super::story::Script;
+use super::trial::TrialRequest;
 use crate::scene::{
     Capsule, Chart, Fact, Glance, Glyph, Lamp, NodeKind, NodeTable, Operation, Pictogram, SceneSet, Site, Subject, Zone,
 };
@@ -458,13 +459,25 @@ pub trait Teaching: Lesson {
         None
     }
 
+    /// The request with which free play tries a copy of the run. An outlook's promise or denial of progress is shown
+    /// only if that trial agrees. `None` for a lesson whose subject is not the service of requests.
+    fn trial_request(protocol: &Self::P) -> Option<TrialRequest<Self::P>> {
+        let _ = protocol;
+        None
+    }
+
     /// How long a node waits for an answer before it gives up or suspects a crash. `None` if nodes only ask again. The
     /// account compares it with the time that answers take on slow links.
     fn timeout(protocol: &Self::P) -> Option<Micros> {
         let _ = protocol;
         None
     }
-    /// How many round trips must fit into the timeout, with room for chance, for a promise of progress to stand.
+    /// What the lesson calls that timeout, with its article: "the ballot timeout".
+    fn timeout_name(protocol: &Self::P, lang: Lang) -> &'static str {
+        let _ = protocol;
+        lang.pick("the timeout", "超时时间")
+    }
+    /// How many round trips must fit into the timeout. If fewer do and requests fail, the account names the slow link.
     const ROUND_TRIPS: u64 = 2;
 
     /// Why the system has survived the learner's last fault, or what it waits for: "4 other acceptors promised, and 3 are

@@ -1,5 +1,6 @@
 //! A run in sentences. The account is read from the run alone. A copy of the run without its last act says whether
-//! that act made a difference, when the next one comes, and how it moved the gauges.
+//! that act made a difference, when the next one comes, and how it moved the gauges. Copies that are
+//! played on with trial requests say whether clients are still served.
 
 pub(super) mod account;
 mod act;
@@ -9,8 +10,10 @@ mod folding;
 pub(super) mod lines;
 mod observed;
 mod outcome;
-pub(super) mod poor_links;
+mod poor_links;
 pub(super) mod reasons;
 pub(super) mod report;
 pub(super) mod sentences;
 mod title;
+mod trial;
+pub(super) mod tried_outlook;

@@ -1,10 +1,11 @@
 //! The closing sentences of the explanation: the lesson's conclusion, and the state of the latest client request.
 
 use super::act::Gesture;
-use super::poor_links::qualified_outlook;
-use super::sentences::{Narrator, fix_spacing};
+use super::sentences::fix_spacing;
+use super::tried_outlook::Trials;
 use crate::session::api::history::{Operation, Outcome};
 use crate::session::lesson::aftermath::Conclusion;
+use crate::session::lesson::outlook::Progress;
 use crate::session::run::any_run::AnyRun;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
@@ -18,7 +19,7 @@ const REQUESTS_MAX: usize = 16;
 const AFTERMATH_MAX: u32 = 4_000;
 
 /// The lesson's reason why the system has survived a fault, or what it waits for. `None` after a violation.
-pub(super) fn conclusion(run: &AnyRun, fault: Gesture, lang: Lang) -> Option<Conclusion> {
+pub(super) fn conclusion(run: &AnyRun, fault: Gesture, trials: &Trials, lang: Lang) -> Option<Conclusion> {
     let (trace, record_count) = (run.trace(), run.state.at.records);
     let is_unviolated = run.state.at.violations == 0;
     let RecordId(fault_record) = run.first_record(fault.step(), fault.at()).filter(|_| is_unviolated)?.id;
@@ -31,13 +32,17 @@ pub(super) fn conclusion(run: &AnyRun, fault: Gesture, lang: Lang) -> Option<Con
     let dropped_message = loss.and_then(|loss| loss.cause);
     let Conclusion { sentence: words, credited } =
         run.state.world.conclusion(trace, records, first, dropped_message, lang)?;
-    // A conclusion may end with the outlook, whose promise slow or lossy links can withdraw.
-    let before_outlook = run.state.world.outlook(lang).and_then(|it| words.strip_suffix(&it.sentence));
-    let sentence = fix_spacing(&match before_outlook {
-        Some(before) => before.to_owned() + &qualified_outlook(run, lang)?.sentence,
-        None => words + &Narrator { run, lang }.remark_on_links(),
-    });
-    Some(Conclusion { sentence, credited })
+    let outlook = run.state.world.outlook(lang);
+    let is_denied = outlook.as_ref().is_some_and(|it| it.progress == Progress::Denied);
+    // A conclusion may end with the outlook, which stands only as far as the trial bears it out.
+    let sentence = match outlook.and_then(|it| words.strip_suffix(&it.sentence)) {
+        Some(before) => before.to_owned() + &trials.outlook(run, lang).map(|it| it.sentence).unwrap_or_default(),
+        None if is_denied => words,
+        // What keeps clients waiting matters more than how an earlier step came about.
+        None if trials.has_obstacle() => return None,
+        None => trials.with_findings(run, words, lang),
+    };
+    Some(Conclusion { sentence: fix_spacing(sentence.trim_end()), credited }).filter(|it| !it.sentence.is_empty())
 }
 
 /// Describes one request. If any began at or after `step`, only those are considered. In order of preference, it is: a

@@ -7,9 +7,9 @@
 use super::act::{Gesture, acts};
 use super::counterfactual::Counterfactual;
 use super::outcome::{conclusion, latest_request};
-use super::poor_links::qualified_outlook;
 use super::sentences::{Narrator, fix_spacing};
 use super::title::flag;
+use super::tried_outlook::Trials;
 use crate::board::{Flag, FlagKind};
 use crate::session::api::session::Session;
 use crate::session::run::any_run::AnyRun;
@@ -75,11 +75,12 @@ pub struct Report {
     pub flags: Vec<Flag>,
 }
 
-/// Compares a run with a copy that lacks its last act, a few steps at a time.
+/// Compares a run with a copy that lacks its last act, and tries what it can still do, a few steps at a time.
 pub struct Narration {
     last: Counterfactual,
     /// The comparison for the latest fault, if one or more requests, and nothing else, have followed it.
     fault: Option<Counterfactual>,
+    trials: Trials,
 }
 
 impl Narration {
@@ -101,12 +102,19 @@ impl Narration {
         Some(Self {
             last: Counterfactual::new(run, script, last),
             fault: fault.map(|fault| Counterfactual::new(run, script, fault)),
+            trials: Trials::default(),
         })
     }
 
-    /// Runs the copies on, far enough ahead of the time `now`, until that is done or it is `time_to_stop`. Returns
-    /// whether it is done.
-    pub fn work(&mut self, now: Micros, time_to_stop: &dyn Fn() -> bool) -> bool {
+    /// Runs the copies on, far enough ahead of the run, until that is done or it is `time_to_stop`. Returns whether it
+    /// is done.
+    pub fn work(&mut self, run: &dyn Session, time_to_stop: &dyn Fn() -> bool) -> bool {
+        // After a violation there is no outlook to try.
+        let tried = AnyRun::of(run).filter(|run| run.state.at.violations == 0);
+        if tried.is_some_and(|run| !self.trials.work(run, time_to_stop)) {
+            return false;
+        }
+        let now = run.status().now;
         let work = |copies: &mut Counterfactual| copies.work(now, time_to_stop);
         let is_done = work(&mut self.last) && self.fault.as_mut().is_none_or(work);
         self.fault.take_if(|fault| fault.ends_too_soon());
@@ -123,11 +131,12 @@ impl Narration {
         let struck = [act].into_iter().chain(latest_other_act).flat_map(|act| last.struck(act));
         // The lesson's conclusion about the latest fault, or else its outlook: what the system can still do.
         let conclude = |run: &AnyRun| {
-            let after_fault =
-                all_acts().find(|act| act.first().is_fault()).and_then(|fault| conclusion(run, fault, lang));
+            let after_fault = all_acts()
+                .find(|act| act.first().is_fault())
+                .and_then(|fault| conclusion(run, fault, &self.trials, lang));
             let has_outlook =
                 run.state.at.violations == 0 && all_acts().any(|act| !matches!(act.first(), Input::Request(..)));
-            after_fault.or_else(|| Some(qualified_outlook(run, lang).filter(|_| has_outlook)?.sentence.into()))
+            after_fault.or_else(|| Some(self.trials.outlook(run, lang).filter(|_| has_outlook)?.sentence.into()))
         };
         let (conclusion, credited) = AnyRun::of(run).and_then(conclude).map(|it| (it.sentence, it.credited)).unzip();
         let credited = credited.unwrap_or_default();

@@ -1,8 +1,11 @@
 //! Compares a playground's two sides, with the safeguard and without it, at the same virtual time. The hidden side
-//! replays the learner's acts to keep up. The *horizon* is the time by which the last act has had its effects.
+//! replays the learner's acts to keep up. The *horizon* is the time by which the last act should have had its effects.
+//! From then on the outcomes are final, if looking ahead finds that they stay.
 
 use super::acts::Acts;
 use super::other_side::OtherSide;
+use super::outcomes::outcomes;
+use super::settling::{OutcomesAhead, Settling, verdicts};
 use super::setup::{Setup, Side};
 use crate::session::lesson::playground::Outcome;
 use crate::session::narration::report::titles;
@@ -22,6 +25,7 @@ pub(super) struct Comparison {
     /// The side that replays the acts, and the titles of those that have no counterpart there.
     pub missing: (Side, Vec<Text>),
     pub snapshot: Option<Snapshot>,
+    settling: Option<Settling>,
 }
 
 /// The states of both sides when they were last compared.
@@ -37,7 +41,12 @@ pub(super) struct Snapshot {
 impl Comparison {
     /// For a `run` that is shown, and is on this `side`.
     pub fn new(setup: &Setup, side: Side, run: &AnyRun, acts: &Acts) -> Self {
-        Self { other: OtherSide::new(setup, side, run, acts), missing: (side.other(), Vec::new()), snapshot: None }
+        Self {
+            other: OtherSide::new(setup, side, run, acts),
+            missing: (side.other(), Vec::new()),
+            snapshot: None,
+            settling: None,
+        }
     }
 
     /// The time at which to compare: the present, capped at the later of the horizon and the time of `RECORDS_MAX`.
@@ -91,6 +100,37 @@ impl Comparison {
         }
     }
 
+    /// Plays copies of both sides on from the last comparison, until that is done or it is `time_to_stop`. Returns whether
+    /// it is done.
+    pub fn look_ahead(
+        &mut self,
+        setup: &Setup,
+        (side, run, acts): (Side, &AnyRun, &Acts),
+        horizon: Micros,
+        time_to_stop: &dyn Fn() -> bool,
+    ) -> bool {
+        let Some(snapshot) = self.snapshot.as_ref().filter(|it| !it.is_at_limit) else { return true };
+        let at = snapshot.at.max(horizon);
+        let settling = self.settling.take().filter(|it| !it.is_outdated(at)).unwrap_or_else(|| {
+            let catching_up = self.other.mirror.has_acts().then(|| OtherSide::new(setup, side, run, acts));
+            Settling::new(self.runs(side, run), at, catching_up.map(|other| (side.other(), other)))
+        });
+        self.settling.insert(settling).work(setup, at, time_to_stop)
+    }
+
+    /// What becomes of the outcomes that were last compared. `None` until that is known.
+    pub fn ahead(&self, setup: &Setup, (side, run): (Side, &AnyRun), horizon: Micros) -> Option<OutcomesAhead> {
+        let at = self.snapshot.as_ref()?.at;
+        let settling = self.settling.as_ref().filter(|it| !it.is_outdated(at.max(horizon)))?;
+        settling.ahead(&verdicts(self.lessons_outcomes(setup, (side, run), Lang::En)?), at, horizon)
+    }
+
+    fn lessons_outcomes(&self, setup: &Setup, (side, run): (Side, &AnyRun), lang: Lang) -> Option<&[Outcome; 2]> {
+        let (snapshot, runs) = (self.snapshot.as_ref()?, self.runs(side, run));
+        let read = || outcomes(setup, Side::BOTH.map(|it| (runs[it], &snapshot.states[it])), lang);
+        Some(snapshot.outcomes[usize::from(lang == Lang::Zh)].get_or_init(read))
+    }
+
     fn runs<'a>(&'a self, side: Side, run: &'a AnyRun) -> [&'a AnyRun; 2] {
         Side::BOTH.map(|it| if it == side { run } else { &self.other.run })
     }
@@ -103,12 +143,7 @@ impl Comparison {
         is_settled: bool,
         lang: Lang,
     ) -> Option<[Outcome; 2]> {
-        let (snapshot, runs) = (self.snapshot.as_ref()?, self.runs(side, run));
-        let read = |it: Side| {
-            setup.playground.outcome([&setup.starts[it].state, &snapshot.states[it]], runs[it].trace(), lang)
-        };
-        let lang_index = usize::from(lang == Lang::Zh);
-        let both = snapshot.outcomes[lang_index].get_or_init(|| Side::BOTH.map(read));
+        let (snapshot, both) = (self.snapshot.as_ref()?, self.lessons_outcomes(setup, (side, run), lang)?);
         Some(Side::BOTH.map(|it| {
             let (Outcome { words, is_good }, is_broken) = (both[it].clone(), snapshot.states[it].at.violations > 0);
             if is_settled || is_broken && is_good == Some(false) {

@@ -8,7 +8,9 @@ mod agenda;
 mod answer;
 mod comparison;
 mod other_side;
+mod outcomes;
 mod player;
+mod settling;
 mod setup;
 mod view;
 
@@ -19,5 +21,6 @@ pub use crate::session::lesson::playground::{
 pub use {
     answer::AnswerView,
     player::{Player, Tick},
+    settling::OutcomesAhead,
     view::{PlaygroundView, PromiseView, SuggestionView, promise},
 };

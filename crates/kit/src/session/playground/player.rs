@@ -1,8 +1,8 @@
 //! [`Player`] controls a playground: its suggestion buttons, the switch between its sides, and the playback speed.
 //!
 //! A *press* of a suggestion puts its inputs on the `Agenda`, and `tick` injects them when they are due. Playback
-//! pauses at the *rest*, once their effects have been shown. The outcomes are final at the *horizon*, which may be
-//! later.
+//! pauses at the *rest*, once their effects have been shown. The outcomes are final no earlier than the *horizon*,
+//! which may be later.
 //!
 //! A suggestion that *catches* a message is *armed* when pressed, and acts only when that message is in flight.
 //! *Reading speed* is the speed at which labels can be read; playback is faster where that would take too long.
@@ -278,8 +278,19 @@ impl Player {
         (self.agenda.armed, self.agenda.is_armed_last) = (armed, self.acts.all.is_empty());
     }
 
-    /// Brings the other side to the run's moment, until that is done or it is `time_to_stop`. Returns whether it is done.
+    /// Compares both sides at the run's moment and looks ahead, until that is done or it is `time_to_stop`. Returns
+    /// whether it is done.
     pub fn work(&mut self, run: &dyn Session, time_to_stop: &dyn Fn() -> bool) -> bool {
+        if !self.compare(run, time_to_stop) {
+            return false;
+        }
+        let ready = self.comparison.as_mut().zip(self.rest_and_horizon).filter(|_| self.agenda.planned.is_empty());
+        ready.is_none_or(|(comparison, (_, horizon))| {
+            comparison.look_ahead(&self.setup, (self.side, any(run), &self.acts), horizon, time_to_stop)
+        })
+    }
+
+    fn compare(&mut self, run: &dyn Session, time_to_stop: &dyn Fn() -> bool) -> bool {
         let (run, setup, Some((_, horizon))) = (any(run), &self.setup, self.rest_and_horizon) else {
             return true;
         };
@@ -294,7 +305,7 @@ impl Player {
     /// Puts the other side's run in the place of this one, just before the first act, to be played at least up to the
     /// present. Switching back restores this one.
     pub fn switch(&mut self, session: &mut dyn Session) {
-        self.work(session, &|| false);
+        self.compare(session, &|| false);
         let run = any_mut(session);
         let known_until = run.branch().known_until;
         // If an act targets a message, the other side may send that message later, and so must be played further.

@@ -1,12 +1,14 @@
 //! What the page shows of a playground, as plain data.
 //!
 //! A *suggestion* is a button with prepared acts. One that is *armed* waits for a message. The *horizon* is the time by
-//! which the last act has had its effects, so that each side's one-line *outcome* is final.
+//! which the last act should have had its effects. Each side's one-line *outcome* is final then, or when it settles.
 
 use super::answer::AnswerView;
 use super::player::{Player, any};
+use super::settling::OutcomesAhead;
 use super::setup::Side;
 use crate::session::api::session::Session;
+use crate::session::api::views::PropertyView;
 use crate::session::lesson::playground::{Outcome, Sentence};
 use crate::session::narration::report::{Consequence, Report};
 use crate::session::run::any_run::AnyRun;
@@ -48,8 +50,10 @@ pub struct PlaygroundView {
     pub side: usize,
     /// How both sides stand, from the first act on.
     pub outcomes: Option<[Outcome; 2]>,
-    /// Whether the run has reached the horizon. Before that, the outcomes hold only so far.
+    /// Whether the run has reached the horizon, and the outcomes stay as they are. Otherwise they hold only so far.
     pub is_settled: bool,
+    /// What becomes of the outcomes. `None` while that is being computed, or a press has further inputs to come.
+    pub ahead: Option<OutcomesAhead>,
     /// Whether the run has shown what the last press causes.
     pub is_resting: bool,
     /// The moment of the outcomes, if the run has become too long for that to be the present.
@@ -75,7 +79,7 @@ pub struct PromiseView {
     pub verdict: Option<Verdict>,
 }
 
-/// The lesson's main guarantee, or a violated property if the main one holds. In a playground, the side with the
+/// The lesson's main guarantee, or a broken property if the main one is not. In a playground, the side with the
 /// safeguard decides which is the main one.
 pub fn promise(run: &dyn Session, player: Option<&Player>, lang: Lang) -> Option<PromiseView> {
     let (promises, properties) = (AnyRun::of(run)?.state.world.promises(), run.properties());
@@ -83,9 +87,10 @@ pub fn promise(run: &dyn Session, player: Option<&Player>, lang: Lang) -> Option
     let candidates = safeguarded.as_ref().unwrap_or(&properties);
     let promised = promises.iter().find_map(|promise| candidates.iter().find(|it| it.id == promise.property));
     let main = promised.or(candidates.iter().find(|it| it.kind == Kind::Always))?;
-    let violated = properties.iter().filter(|it| matches!(it.verdict, Verdict::Violated(..)));
-    // `false` sorts first, so among the violated properties the main one is preferred.
-    let shown = violated.min_by_key(|it| it.id != main.id).unwrap_or(main);
+    let broken = properties.iter().enumerate().filter(|(index, _)| any(run).broken_at(*index).is_some());
+    // `false` sorts first, so a violation is preferred to a promise that was not claimed, and then the main property.
+    let order = |it: &&PropertyView| (!matches!(it.verdict, Verdict::Violated(..)), it.id != main.id);
+    let shown = broken.map(|(_, it)| it).min_by_key(order).unwrap_or(main);
     let plain_wording = promises.iter().find(|it| it.property == shown.id);
     let in_this_run = properties.iter().find(|it| it.id == shown.id);
     Some(PromiseView {
@@ -106,8 +111,12 @@ impl Player {
         let is_due = |it: &usize| suggestions[*it].is_possible && !plan.suggestions[*it].is_optional;
         let (snapshot, horizon) =
             (comparison.and_then(|it| it.snapshot.as_ref()), self.rest_and_horizon.map(|(_, at)| at));
-        let is_settled =
-            self.agenda.planned.is_empty() && snapshot.is_some_and(|it| it.is_at_limit || Some(it.at) >= horizon);
+        let ahead = comparison.zip(horizon).filter(|_| self.agenda.planned.is_empty());
+        let ahead = ahead.and_then(|(it, horizon)| it.ahead(&self.setup, (self.side, any(run)), horizon));
+        let is_settled = snapshot.is_some_and(|snapshot| {
+            let has_settled = matches!(ahead, Some(OutcomesAhead::Settle { at, .. }) if at <= snapshot.at);
+            has_settled || snapshot.is_at_limit && self.agenda.planned.is_empty()
+        });
         let missing = comparison
             .map(|it| &it.missing)
             .map(|(side, titles)| (*side as usize, titles.iter().map(|it| it.get(lang).to_owned()).collect()));
@@ -122,6 +131,7 @@ impl Player {
             side: self.side as usize,
             outcomes: comparison.and_then(|it| it.outcomes(&self.setup, (self.side, any(run)), is_settled, lang)),
             is_settled,
+            ahead,
             is_resting: !self.will_rest && self.acts.are_as_suggested(),
             compared_at: snapshot.filter(|it| it.is_at_limit).map(|it| it.at),
             answer: self.answer(any(run), lang),

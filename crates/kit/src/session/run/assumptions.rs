@@ -37,6 +37,15 @@ impl AnyRun {
         Some(view)
     }
 
+    /// When the property with this index was violated, or was in fact broken in a run that does not claim it.
+    pub(crate) fn broken_at(&self, index: usize) -> Option<Mark> {
+        match (self.property(index)?.verdict, self.state.world.property(index)?.1) {
+            (Verdict::Violated(mark, _), _) => Some(mark),
+            (Verdict::Unclaimed(..), InFact::Broken(mark, _)) => Some(mark),
+            _ => None,
+        }
+    }
+
     /// See [`crate::session::Playable::exception`].
     pub(crate) fn exception(&self, id: &str) -> Option<Text> {
         let mut all = (0..).map_while(|index| self.state.world.property(index));

@@ -5,6 +5,7 @@ mod assumptions;
 mod checkpoints;
 mod editing;
 mod faults;
+pub(super) mod future;
 mod history;
 pub(super) mod link;
 mod lookahead;

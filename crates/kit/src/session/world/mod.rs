@@ -5,5 +5,6 @@ pub(super) mod playground;
 pub(super) mod state;
 pub(super) mod trace;
 pub(super) mod trace_store;
+pub(super) mod trial;
 pub(super) mod value;
 pub(super) mod world_view;

@@ -20,12 +20,12 @@ pub(crate) trait AnyPlayground {
 
 pub(super) struct TypedPlayground<L: Taught>(pub Playground<L::P>);
 
-fn world<L: Taught>(state: &State) -> &World<L::P> {
+pub(super) fn world<L: Taught>(state: &State) -> &World<L::P> {
     let typed = (&*state.world as &dyn Any).downcast_ref::<Typed<L>>();
     &typed.expect("a run has the state of its own lesson").world
 }
 
-fn played<'a, L: Taught>([start, now]: [&'a State; 2], trace: &'a dyn Trace) -> Played<'a, L::P> {
+pub(super) fn played<'a, L: Taught>([start, now]: [&'a State; 2], trace: &'a dyn Trace) -> Played<'a, L::P> {
     let records = trace.typed::<L>().0.range(start.at.records, now.at.records);
     Played { start: world::<L>(start), world: world::<L>(now), records: records.collect() }
 }

@@ -4,6 +4,7 @@
 use super::monitored::Typed;
 use super::playground::{AnyPlayground, TypedPlayground};
 use super::trace::Trace;
+use super::trial::{AnyTrialRequest, TypedTrialRequest};
 use crate::scene::{Chart, Fact, Glance, Lamp, LogRow, NodeKind, SceneSet, Site};
 use crate::session::api::views::PropertyView;
 use crate::session::lesson::aftermath::{Aftermath, Conclusion};
@@ -80,8 +81,10 @@ pub(crate) trait WorldView {
     fn shortest_way(&self) -> Option<Micros>;
     fn is_background(&self, message: MessageId) -> bool;
     fn outlook(&self, lang: Lang) -> Option<Outlook>;
+    fn trial_request(&self) -> Option<Box<dyn AnyTrialRequest>>;
     /// The timeout, and how many round trips must fit into it.
     fn timeout(&self) -> Option<(Micros, u64)>;
+    fn timeout_name(&self, lang: Lang) -> &'static str;
     /// The lesson's conclusion from these records, given the fault's first, and the one that sent a dropped message.
     fn conclusion(
         &self,
@@ -200,6 +203,14 @@ impl<L: Taught> WorldView for Typed<L> {
 
     fn outlook(&self, lang: Lang) -> Option<Outlook> {
         L::outlook(&self.world, lang)
+    }
+
+    fn trial_request(&self) -> Option<Box<dyn AnyTrialRequest>> {
+        Some(Box::new(TypedTrialRequest::<L>(L::trial_request(self.world.protocol())?)))
+    }
+
+    fn timeout_name(&self, lang: Lang) -> &'static str {
+        L::timeout_name(self.world.protocol(), lang)
     }
 
     fn timeout(&self) -> Option<(Micros, u64)> {

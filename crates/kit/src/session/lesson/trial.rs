@@ -1,0 +1,53 @@
+//! The request with which free play tests, on a copy of the run, whether a lesson's system still serves its clients.
+
+use super::playground::Played;
+use engine::i18n::{Lang, Text};
+use engine::sim::{NodeId, Protocol, Record, World};
+
+type ReadObstacle<P> = fn(&Played<'_, P>, Lang) -> Option<String>;
+
+pub(crate) enum Success<P: Protocol> {
+    Reply(fn(&P::Reply) -> bool),
+    Event(fn(&World<P>, &Record<P>) -> bool),
+}
+
+/// See [`crate::session::Teaching::trial_request`].
+#[non_exhaustive]
+pub struct TrialRequest<P: Protocol> {
+    pub(crate) noun: Text,
+    pub(crate) is_request: fn(&P::Request) -> bool,
+    pub(crate) is_sender: Option<fn(&World<P>, NodeId) -> bool>,
+    pub(crate) success: Success<P>,
+    pub(crate) obstacle: Option<ReadObstacle<P>>,
+}
+
+impl<P: Protocol> TrialRequest<P> {
+    /// Tries those of [`crate::session::Teaching::requests`] that pass the test. Any reply is a success.
+    ///
+    /// The noun, in English and in Chinese, completes "no new … succeeds".
+    pub fn new((en, zh): (&'static str, &'static str), is_request: fn(&P::Request) -> bool) -> Self {
+        let (noun, success) = (Text::new(en, zh), Success::Reply(|_| true));
+        Self { noun, is_request, is_sender: None, success, obstacle: None }
+    }
+
+    /// Only these replies are a success.
+    pub fn answered_with(self, is_success: fn(&P::Reply) -> bool) -> Self {
+        Self { success: Success::Reply(is_success), ..self }
+    }
+
+    /// For a lesson that records no replies: such a record shows that some request has succeeded. The test gets the
+    /// world after the record's step.
+    pub fn shown_by(self, is_success: fn(&World<P>, &Record<P>) -> bool) -> Self {
+        Self { success: Success::Event(is_success), ..self }
+    }
+
+    /// These nodes send the first such request, whichever node it is offered to.
+    pub fn sent_by(self, is_sender: fn(&World<P>, NodeId) -> bool) -> Self {
+        Self { is_sender: Some(is_sender), ..self }
+    }
+
+    /// Reads from a copy in which no request succeeded what stood in the way, as whole sentences.
+    pub fn explained_by(self, obstacle: ReadObstacle<P>) -> Self {
+        Self { obstacle: Some(obstacle), ..self }
+    }
+}

@@ -1,0 +1,146 @@
+//! Holds a lesson's outlook against a `Trial`. A promise or denial of progress that the trial does not bear out gives way
+//! to what was seen in it.
+
+use super::poor_links::Mention;
+use super::sentences::{Narrator, fix_spacing};
+use super::trial::{Evidence, Served, Trial};
+use crate::session::api::session::Session;
+use crate::session::lesson::outlook::{Outlook, Progress};
+use crate::session::run::any_run::AnyRun;
+use crate::session::view::fault_labels::short;
+use engine::i18n::{Lang, say};
+
+/// Keeps a trial up to date with a run that moves, but gets no new act.
+#[derive(Default)]
+pub(super) struct Trials {
+    /// What the outlook stated when the latest trial began. If that changes, so has the situation.
+    progress: Option<Progress>,
+    running: Option<Trial>,
+    evidence: Option<Evidence>,
+    /// Whether the lesson has no trial request.
+    is_absent: bool,
+}
+
+impl Trials {
+    /// Tries the run's present, until that is done or it is `time_to_stop`. Returns whether it is done.
+    pub fn work(&mut self, run: &AnyRun, time_to_stop: &dyn Fn() -> bool) -> bool {
+        let progress = run.state.world.outlook(Lang::En).map(|it| it.progress);
+        if progress != self.progress {
+            *self = Self { progress, ..Self::default() };
+        }
+        // Evidence that is a little stale stays until the next is ready, so that the sentence does not flicker.
+        let is_unrelated = |it: &Evidence| !(it.from..=it.from + it.span).contains(&run.now);
+        self.evidence.take_if(|it| is_unrelated(it));
+        self.running.take_if(|it| is_unrelated(&it.evidence));
+        while !self.is_absent && !self.evidence.as_ref().is_some_and(|it| it.is_fresh_at(run.now)) {
+            match self.running.take().or_else(|| Trial::new(run)) {
+                None => self.is_absent = true,
+                Some(mut trial) => match trial.work(time_to_stop) {
+                    true => self.evidence = Some(trial.evidence),
+                    false => {
+                        self.running = Some(trial);
+                        return false;
+                    }
+                },
+            }
+        }
+        true
+    }
+
+    /// The outlook as the account says it. `None` if there is none, or nothing of it can be said before the trial ends.
+    pub fn outlook(&self, run: &AnyRun, lang: Lang) -> Option<Outlook> {
+        let mut outlook = run.state.world.outlook(lang)?;
+        if !self.bears_out(run, outlook.progress) {
+            let refutation = self.evidence.as_ref().filter(|_| outlook.progress == Progress::Denied).map(|it| {
+                let noun = it.noun.get(lang);
+                say!(lang, "A new {noun} can still succeed.", "新的{noun}仍然可能成功。")
+            });
+            let sentence = joined(core::mem::take(&mut outlook.facts), refutation, lang);
+            outlook = Outlook { progress: Progress::Unstated, sentence, ..outlook };
+        }
+        if outlook.progress != Progress::Denied {
+            outlook.sentence = self.with_findings(run, outlook.sentence, lang);
+        }
+        outlook.sentence = fix_spacing(&outlook.sentence);
+        Some(outlook).filter(|it| !it.sentence.is_empty())
+    }
+
+    fn bears_out(&self, run: &AnyRun, progress: Progress) -> bool {
+        let Some(evidence) = &self.evidence else { return self.is_absent || progress == Progress::Unstated };
+        // An outlook allows for the clients that crashes and cuts leave unserved, but knows nothing of poor links.
+        let misses_a_client = || {
+            evidence.served(Served::Never).next().is_some()
+                && Narrator { run, lang: Lang::En }.poor_link(Mention::Any).is_some()
+        };
+        match progress {
+            Progress::Promised => evidence.best() == Some(Served::Steadily) && !misses_a_client(),
+            Progress::Denied => evidence.best() <= Some(Served::Unknown),
+            Progress::Unstated => true,
+        }
+    }
+
+    /// Whether the trial found that nobody is served, and the lesson can say why.
+    pub fn has_obstacle(&self) -> bool {
+        self.evidence.as_ref().is_some_and(|it| it.best() == Some(Served::Never) && it.obstacle.is_some())
+    }
+
+    /// Adds to some sentences which clients the trial found unserved, and what stood in their way.
+    pub fn with_findings(&self, run: &AnyRun, sentences: String, lang: Lang) -> String {
+        let narrator = Narrator { run, lang };
+        let Some(evidence) = &self.evidence else {
+            return joined(sentences, self.is_absent.then(|| narrator.poor_link(Mention::Serious)).flatten(), lang);
+        };
+        let obstacle = evidence.obstacle.as_ref().map(|it| it.get(lang).to_owned());
+        let (span, noun) = (short(evidence.span), evidence.noun.get(lang));
+        let (seen, mention) = match evidence.best() {
+            Some(Served::Never) => {
+                let mention = if obstacle.is_some() { Mention::Serious } else { Mention::Any };
+                let seen = say!(
+                    lang,
+                    "In the next {span}, no new {noun} succeeds.",
+                    "接下来的 {span} 内，新的{noun}都不会成功。"
+                );
+                (Some(joined(seen, obstacle, lang)), mention)
+            }
+            Some(Served::Sometimes) => (
+                Some(say!(
+                    lang,
+                    "In the next {span}, a new {noun} succeeds only at times.",
+                    "接下来的 {span} 内，新的{noun}只是有时能成功。"
+                )),
+                Mention::Any,
+            ),
+            _ => {
+                // A client that the sentences name is one whose trouble they tell.
+                let names = |how| evidence.served(how).map(|id| narrator.name(id));
+                match names(Served::Steadily).next().zip(names(Served::Never).find(|name| !sentences.contains(name))) {
+                    Some((served, unserved)) => (
+                        Some(say!(
+                            lang,
+                            "In the next {span}, a new {noun} succeeds for {served}, but not for {unserved}.",
+                            "接下来的 {span} 内，{served} 新发起的{noun}会成功，{unserved} 的则不会。"
+                        )),
+                        Mention::Serious,
+                    ),
+                    None => (None, Mention::TooSlow),
+                }
+            }
+        };
+        joined(joined(sentences, seen, lang), narrator.poor_link(mention), lang)
+    }
+}
+
+fn joined(first: String, second: Option<String>, lang: Lang) -> String {
+    match second {
+        Some(second) if first.is_empty() => second,
+        Some(second) => first + lang.pick(" ", "") + &second,
+        None => first,
+    }
+}
+
+/// What the system can still do, as the account says it once the trial has ended.
+pub fn outlook(run: &dyn Session, lang: Lang) -> Option<Outlook> {
+    let (run, mut trials) = (AnyRun::of(run)?, Trials::default());
+    trials.work(run, &|| false);
+    trials.outlook(run, lang)
+}
