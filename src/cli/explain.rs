@@ -23,7 +23,7 @@ fn read_account(session: &dyn Session) -> (Vec<Rc<Chapter>>, Report) {
     (account.chapters(session), report.unwrap_or_default())
 }
 
-/// The account as lines of text. A star marks the major ones, of which the page shows the first and the latest.
+/// The account as lines of text. A star marks the major ones.
 pub(super) fn lines(session: &dyn Session) -> Vec<String> {
     let (chapters, report) = read_account(session);
     if chapters.is_empty() {

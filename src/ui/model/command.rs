@@ -76,6 +76,8 @@ pub enum Command {
     FollowSuggestion(usize),
     /// Shows the playground `WITH_SAFEGUARD` or `WITHOUT_SAFEGUARD`.
     ShowSide(usize),
+    /// Plays a playground to the moment at which its outcomes are final.
+    GoToOutcome,
 
     // Runs and branches.
     Restart,
@@ -148,7 +150,7 @@ impl Command {
     /// Whether this command comes from a control of free play, a task or a playground.
     pub(crate) fn is_for_free_play(&self) -> bool {
         use Command::*;
-        matches!(self, PauseUntilAct | UseReadingSpeed | Skip | SkipTo(_))
+        matches!(self, PauseUntilAct | UseReadingSpeed | Skip | SkipTo(_) | GoToOutcome)
             || matches!(self, ToggleTool(_) | ToggleArmedFault(_) | SetPartitionOptions(_) | Undo)
             || matches!(self, StartTask(_) | UndoUntilSolvable(_) | OpenPlayground | FollowSuggestion(_) | ShowSide(_))
             || matches!(self, ToggleTray | ShowLogs(_) | SeeAsNode(_) | AddToMyStory)

@@ -6,7 +6,6 @@ use crate::i18n::fill;
 use crate::lessons::question;
 use crate::strings::PlayStrings;
 use crate::ui::model::command::Command;
-use crate::ui::model::player::PageKind;
 use crate::ui::model::player::explanation::side_label;
 use crate::ui::model::player::playground::{ClickerStep, WITHOUT_SAFEGUARD, next_clicker_step};
 use crate::ui::widgets::icons::{Sign, icon};
@@ -93,7 +92,8 @@ fn are_alike(playground: &PlaygroundView) -> bool {
     playground.outcomes.as_ref().is_none_or(|[one, other]| one.words == other.words)
 }
 
-/// The outcome on the side that is shown, and a button with the outcome of the same acts on the other side.
+/// Two buttons. The outcome on the side that is shown leads to its final state, and that of the same acts on the other
+/// side to that side.
 fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
     let strings = PlayStrings::of(view.lang);
     let shown = playground.side;
@@ -107,22 +107,17 @@ fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
         Some(it) => html! { <strong data-role={role} data-side={side.to_string()}>{ &it.words }</strong> },
         None => html! { <strong class="outcome__open">{ placeholder }</strong> },
     };
-    // An iframe lacks the page's *Skip* button, so show one here when no suggestion will advance the run.
-    let is_unguided = playground.has_own_acts || playground.next.is_none() && !view.player.clock().is_running();
-    let needs_skip = view.player.page() == PageKind::Embedded && is_unguided && !playground.is_settled;
+    let is_open = playground.horizon.is_some() && !playground.is_settled;
     let (side, impossible_acts) = &playground.missing;
     let impossible =
         fill(strings.no_counterpart, &[&playground.sides[*side], &impossible_acts.join(view.lang.pick("; ", "；"))]);
     html! {
         <>
-            <div class="outcome outcome--shown" data-role="shown-side" data-place={shown.to_string()} data-good={is_good(shown)}>
-                <span>{ side_label(playground, shown, strings) }</span>
+            <button type="button" class="outcome outcome--shown" data-role="shown-side" data-place={shown.to_string()} data-good={is_good(shown)}
+                disabled={playground.horizon.is_none()} title={is_open.then_some(strings.to_outcome)} onclick={view.send(Command::GoToOutcome)}>
+                <span>{ side_label(playground, shown, strings) }if is_open { { " " }{ icon(Sign::Next) } }</span>
                 { text(shown) }
-                if let Some(outcome_at) = playground.horizon.filter(|_| needs_skip) {
-                    <button type="button" class="btn btn--link outcome__act" data-role="to-outcomes"
-                        onclick={view.send(Command::SkipTo(outcome_at))}>{ strings.skip }</button>
-                }
-            </div>
+            </button>
             <button type="button" class="outcome outcome--other" data-role="side" data-place={other.to_string()} data-good={is_good(other)}
                 onclick={view.send(Command::ShowSide(other))}>
                 <span>{ side_label(playground, other, strings) }

@@ -53,6 +53,7 @@ pub fn dispatch(player: &mut RunPlayer, command: Command) {
         HandIn(task) => acts::open(player, Overlay::HandIn(task)),
         OpenPlayground => playground::open(player),
         FollowSuggestion(index) => playground::press_suggestion(player, index),
+        GoToOutcome => playground::go_to_outcome(player),
         ShowSide(side) => playground::show_side(player, side),
         Restart => switching::restart(player, None),
         RestartWith { params, seed } => switching::switch(player, Event::Restart(params, seed)),

@@ -1,9 +1,11 @@
 //! Commands in a playground. Its run has two *sides*: with the protocol's safeguard, and without it.
 //! Pressing a suggestion plans acts, which the kit's `Player` performs when their time comes.
 
-use super::clock::Resume;
+use super::clock::{Resume, Target};
 use super::outbox::{Focus, NoticeKind};
 use super::{RunPlayer, switching};
+use crate::i18n::fill;
+use crate::session::short;
 use crate::sim::Micros;
 use crate::strings::PlayStrings;
 use crate::ui::model::modes::Event;
@@ -108,6 +110,24 @@ pub(super) fn show_side(player: &mut RunPlayer, side: usize) {
     switching::on_run_changed(player);
     player.sandbox.put_tool_down();
     play_plans_or_wait(player);
+}
+
+/// Skips to where the outcomes settle. Says so if they are final as they are, or never settle.
+pub(super) fn go_to_outcome(player: &mut RunPlayer) {
+    let (Some(view), strings) = (player.explanation.playground(), PlayStrings::of(player.lang)) else { return };
+    let (target, remark) = match view.ahead {
+        Some(OutcomesAhead::Settle { at, are_unchanged }) => {
+            (Some(at), are_unchanged.then(|| strings.outcome_stays.to_owned()))
+        }
+        Some(OutcomesAhead::KeepChanging(span)) => (view.horizon, Some(fill(strings.outcome_varies, &[&short(span)]))),
+        None => (view.horizon, view.compared_at.map(|_| strings.comparison_limit.to_owned())),
+    };
+    if let Some(remark) = remark {
+        player.outbox.notify(NoticeKind::Info, &remark);
+    }
+    if let Some(at) = target.filter(|at| *at > player.snapshot.status.now) {
+        player.clock.run_to(Target::Time(at));
+    }
 }
 
 /// The time of the next planned act, or of the suggestion's end.

@@ -156,6 +156,7 @@ fn command_of(words: &[&'static str], player: &RunPlayer) -> Option<Command> {
             let [from, to] = [from, to].map(node);
             Command::ToggleArmedFault(ArmedFault { from, to, is_one_way: false, fault: MessageFault::Drop })
         }
+        ["outcome"] => Command::GoToOutcome,
         ["skip"] => Command::Skip,
         ["task", id] => Command::StartTask(id),
         ["tool", key] => Command::ToggleTool(StageTool::ALL.iter().find(|(_, own)| *own == key)?.0),

@@ -7,6 +7,7 @@ use crate::session::Status;
 use crate::sim::{Input, Micros, NodeFault, NodeId};
 use crate::strings::PlayStrings;
 use crate::ui::model::cards::Way;
+use crate::ui::model::command::Command;
 use crate::ui::model::onward::Slide;
 use crate::ui::model::player::clock::{Clock, Resume};
 use crate::ui::model::player::overlays::TrayChoice;
@@ -142,4 +143,18 @@ fn a_story_says_that_it_is_blocked_when_only_a_later_card_has_an_act() {
 fn a_replay_keeps_its_end_through_a_jump_to_the_next_event() {
     let end = |presses| Page::open("#/lesson/retry?card=known-key").press(presses).snapshot.status.clone();
     assert_eq!(end("without, next, next, run, wait"), end("without, wait"));
+}
+
+#[test]
+fn one_press_reaches_the_final_outcome_and_a_second_says_that_it_stays() {
+    let mut page = Page::open("#/lesson/raft?play=1");
+    let [s1, s2, s3, s5] = [0, 1, 2, 4].map(NodeId);
+    let crash = |id| vec![Input::node(id, NodeFault::Crash)];
+    for inputs in [crash(s2), crash(s5), vec![Input::Cut(s1, s3), Input::Cut(s3, s1)]] {
+        page.command(Command::Inject(inputs));
+    }
+    assert!(page.press("outcome").outbox.notices().is_empty());
+    let view = page.press("wait").explanation.playground().unwrap();
+    assert!(view.is_settled && view.outcomes.as_ref().unwrap()[0].words == "S4 takes over", "{view:?}");
+    assert_eq!(page.press("outcome").outbox.notices()[0].text, PlayStrings::EN.outcome_stays);
 }
