@@ -104,7 +104,7 @@ fn key_lines(run: &mut dyn Session, ms: u64) -> String {
 }
 
 #[test]
-fn a_short_account_keeps_the_charge_before_a_cut_and_folds_the_lost_messages() {
+fn a_short_account_keeps_the_charge_before_a_cut_and_names_the_requests_lost_messages() {
     let mut run = open("retry", &[]);
     act(&mut *run, "request C1 pay 5");
     wait(&mut *run, 95);
@@ -113,11 +113,8 @@ fn a_short_account_keeps_the_charge_before_a_cut_and_folds_the_lost_messages() {
     wait(&mut *run, 3_000);
     act(&mut *run, "heal all");
     let shown = key_lines(&mut *run, 3_000);
-    assert_contains_in_order(&shown, &["charges 5", "stores request 1", "You healed", "does not charge again"]);
-    assert!(
-        !shown.contains(" lost") && chapters(&*run)[1].lines.iter().any(|it| it.sentence.contains(" lost")),
-        "{shown}"
-    );
+    assert_contains_in_order(&shown, &["charges 5", "ends with", "You healed", "does not charge again"]);
+    assert_contains_in_order(&shown, &["You cut S off", "are lost at the cut", "You healed"]);
     act(&mut *run, "crash S; request C1 pay 7");
     assert_contains_in_order(&key_lines(&mut *run, 1), &["You crashed", "the request “pay 7”"]);
 }
@@ -131,7 +128,7 @@ fn a_short_account_shows_the_cause_in_place_of_the_first_major_event() {
 }
 
 #[test]
-fn a_short_account_keeps_the_request_between_an_earlier_commit_and_its_own_abort() {
+fn a_short_account_tells_an_earlier_commit_from_a_later_requests_abort() {
     let mut run = open("transactions", &[]);
     act(&mut *run, "request C1 move 5 1>2");
     while !run.events(None, 3, None, &[], Lang::En).iter().any(|row| row.words.contains("commits transaction 1")) {
@@ -145,7 +142,7 @@ fn a_short_account_keeps_the_request_between_an_earlier_commit_and_its_own_abort
     act(&mut *run, "restart B3");
     assert_contains_in_order(
         &key_lines(&mut *run, 2_000),
-        &["commits transaction 1", "the request “move 7", "aborted"],
+        &["commits transaction 1", "“committed”", "B3 is down", "aborts transaction 2", "request “move 7", "aborted"],
     );
 }
 
@@ -168,7 +165,55 @@ fn a_short_account_keeps_the_end_of_ones_request_or_the_request_while_it_waits()
     assert_contains_in_order(&key_lines(&mut *run, 10_000), &["charges 5", "request “pay 5” ends with"]);
     let mut run = raft_with_leader();
     act(&mut *run, "crash S1; crash S2; crash S5; request C1 put x 1");
-    assert_contains_in_order(&key_lines(&mut *run, 1_000), &["You gave Client C1", "election"]);
+    assert_contains_in_order(&key_lines(&mut *run, 1_000), &["You gave Client C1", "lost, because"]);
+}
+
+#[test]
+fn a_short_account_names_the_lost_messages_of_ones_request() {
+    let mut run = open("voting", &[]);
+    act(&mut *run, "loss C>M1 100%; loss M3>V 100%; loss V>C 100%; request C compute 7");
+    let shown = key_lines(&mut *run, 1_000);
+    assert_contains_in_order(
+        &shown,
+        &["3 messages are lost", "from C to M1", "from M3 to V", "from V to C", "gives up"],
+    );
+    assert_contains_in_order(&report_after(&mut *run, 0).conclusion.unwrap(), &["did not get 2 equal answers"]);
+}
+
+#[test]
+fn a_short_account_puts_no_other_nodes_work_beside_ones_request() {
+    let mut run = open("locks", &[]);
+    act(&mut *run, "request W1 work");
+    while !run.events(None, 3, None, &[], Lang::En).iter().any(|row| row.words.contains("gets the lock")) {
+        assert!(run.step());
+    }
+    act(&mut *run, "crash K; request W2 work");
+    let shown = key_lines(&mut *run, 15_000);
+    let (_, after_request) = shown.split_once("You gave Worker W2").unwrap();
+    assert!(after_request.contains("because K is down") && !after_request.contains("from 0 to 1"), "{shown}");
+    assert_contains_in_order(&lines_after(&mut *run, 0), &["from 0 to 1"]);
+}
+
+#[test]
+fn one_line_counts_all_the_ballots_that_a_proposer_gives_up() {
+    for loss in [35, 40, 45, 50] {
+        let mut run = open("paxos", &[]);
+        act(&mut *run, &format!("loss all {loss}%; request P1 propose 1"));
+        let all = lines_after(&mut *run, 10_000);
+        assert_eq!(all.matches("P1 gives up").count(), 1, "{all}");
+    }
+}
+
+#[test]
+fn a_gauge_is_told_with_its_present_value() {
+    let mut run = open("load-balancing", &[]);
+    wait(&mut *run, 2_000);
+    act(&mut *run, "crash D");
+    let figures = [2_000, 4_000, 6_000].map(|ms| report_after(&mut *run, ms).gauges.concat());
+    assert!(
+        figures[0].contains("Failed requests") && figures[0] != figures[1] && figures[1] != figures[2],
+        "{figures:?}"
+    );
 }
 
 #[test]

@@ -10,6 +10,7 @@ use super::act::{Gesture, acts, continues};
 use super::folding::{self, Event, Fold, Kind, Topic};
 use super::lines::Line;
 use super::observed::without_digits;
+use super::origins::Origins;
 use super::report::Consequence;
 use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
@@ -18,9 +19,8 @@ use crate::session::lesson::rows::Rank;
 use crate::session::run::any_run::AnyRun;
 use crate::session::script::Entry;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
-use engine::checks::Verdict;
 use engine::i18n::Lang;
-use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, RecordId};
+use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId};
 use std::rc::Rc;
 use xxhash_rust::xxh64::xxh64;
 
@@ -44,35 +44,7 @@ pub struct Chapter {
     /// Its lines, in the order of their first events.
     pub lines: Vec<Rc<Line>>,
     /// The steps of the events that `summary` tells.
-    summarised_steps: Vec<u32>,
-}
-
-impl Chapter {
-    /// Which lines are shown before the reader asks for all: violations, lost writes, the lines of `credited` events,
-    /// and the end of the reader's last request, or else the latest major line. If nothing in the chapter is credited,
-    /// the line of the fault's `first_effect` is shown, or else the first major line. No line repeats the summary.
-    /// The arguments come from a [`Report`](super::report::Report).
-    pub fn key_lines(&self, credited: &[RecordId], first_effect: Option<RecordId>) -> Vec<bool> {
-        let is_credited = |line: &Line| credited.iter().any(|id| line.records.binary_search(id).is_ok());
-        let is_new = |line: &Line| !self.summarised_steps.contains(&line.step);
-        let mut is_key = Vec::from_iter(self.lines.iter().map(|it| it.is_essential || is_credited(it) && is_new(it)));
-        let has_cause = !self.summary.is_empty() || self.lines.iter().any(|line| is_credited(line));
-        let effect = first_effect.and_then(|id| self.lines.iter().position(|it| it.records.binary_search(&id).is_ok()));
-        let first_major = self.lines.iter().position(|line| line.is_major).filter(|_| !has_cause && effect.is_none());
-        let own_end = self.lines.iter().rposition(|line| line.is_own_end);
-        let latest = own_end.or(self.lines.iter().rposition(|line| line.is_major));
-        let latest = latest.filter(|index| is_new(&self.lines[*index]));
-        [effect.filter(|_| !has_cause), first_major, latest]
-            .into_iter()
-            .flatten()
-            .for_each(|index| is_key[index] = true);
-        // The reader's request is shown while it has not ended, and where an earlier event would seem to be its.
-        if let Some(request) = self.lines.iter().rposition(|line| line.is_own_request) {
-            is_key[request] |=
-                own_end.is_none_or(|end| end < request) || first_major.is_some_and(|first| first < request);
-        }
-        is_key
-    }
+    pub(super) summarised_steps: Vec<u32>,
 }
 
 /// A chapter before it is put into words.
@@ -84,15 +56,6 @@ struct Draft {
     /// The chapter as last rendered. It is out of date if `has_changed`.
     rendered: Option<Rc<Chapter>>,
     has_changed: bool,
-}
-
-/// A request of the script. Its client may queue it, and so begin it later.
-struct OwnRequest {
-    step: u32,
-    client: NodeId,
-    words: Option<String>,
-    /// The step at which the client began it, and the number that it got.
-    begun: Option<(u32, u64)>,
 }
 
 /// Identifies the run and the options of an account. If any of these changes, the account starts again.
@@ -114,7 +77,7 @@ pub struct Account {
     steps: u32,
     script: Vec<Entry>,
     drafts: Vec<Draft>,
-    requests: Vec<OwnRequest>,
+    origins: Origins,
     /// A playground's sentences, each with the step of its event.
     summary: Vec<(u32, String)>,
 }
@@ -143,7 +106,8 @@ impl Account {
         let first_act = acts(reportable).last();
         let from_step = first_act.map_or(here.steps, Gesture::step).max(self.steps);
         let unread = run.trace().range(0, here.records).rev().take_while(|record| record.step >= from_step).count();
-        let properties = if here.violations > 0 && unread > 0 { run.properties() } else { Vec::new() };
+        let properties = (0..).take_while(|index| unread > 0 && run.state.world.property(*index).is_some());
+        let broken = Vec::from_iter(properties.filter_map(|index| Some((index, run.broken_at(index)?.record))));
         for record in run.trace().range(here.records - unread as u32, here.records) {
             self.read_record(run, &record);
             if run.branch().landmarks.lost_writes.binary_search(&record.id).is_ok() {
@@ -152,15 +116,13 @@ impl Account {
             if reuses_number(run, &record) {
                 self.add(run, &record, Topic { kind: Kind::ReusedNumber, name: String::new(), is_major: true }, "");
             }
-            for (index, property) in properties.iter().enumerate() {
-                if matches!(&property.verdict, Verdict::Violated(mark, _) if mark.record == record.id) {
-                    self.add(
-                        run,
-                        &record,
-                        Topic { kind: Kind::Violation(index), name: String::new(), is_major: true },
-                        "",
-                    );
-                }
+            for (index, _) in broken.iter().filter(|(_, id)| *id == record.id) {
+                self.add(
+                    run,
+                    &record,
+                    Topic { kind: Kind::Violation(*index), name: String::new(), is_major: true },
+                    "",
+                );
             }
         }
         self.steps = here.steps;
@@ -206,41 +168,45 @@ impl Account {
             draft.folds.retain_mut(|fold| fold.truncate(step));
             (draft.rendered, draft.has_changed) = (None, true);
         }
-        self.requests.retain(|request| request.step < step);
-        for request in &mut self.requests {
-            request.begun.take_if(|(begun, _)| *begun >= step);
-        }
+        self.origins.truncate(step);
     }
 
     /// Adds a record to the last chapter, or begins a chapter with it. Returns `None` if it gets no line.
     fn read_record(&mut self, run: &AnyRun, record: &AnyRecord) -> Option<()> {
         let (trace, english) = (run.trace(), Narrator { run, lang: Lang::En });
         let topic = |kind| Topic { kind, name: String::new(), is_major: false };
-        let (topic, words) = match record.what {
-            AnyEvent::Input(input) => self.read_input(run, record, input).then(|| (topic(Kind::OwnRequest), None))?,
-            AnyEvent::Invoked { client, op } => {
-                let words = english.request(record.id);
-                let mut waiting = self.requests.iter_mut().filter(|it| it.client == client && it.begun.is_none());
-                let own = waiting.find(|it| it.step == record.step || it.words == words);
-                // The input of the learner's request already has a line or a title.
-                let is_already_listed = own.as_ref().is_some_and(|own| own.words == words);
-                if let Some(own) = own {
-                    own.begun = Some((record.step, op));
-                }
-                (!is_already_listed).then(|| (topic(Kind::Request), words))?
+        let own_request = match record.what {
+            AnyEvent::Input(Input::Request(client, request)) if run.branch().script.at_step(record.step).is_some() => {
+                Some((*client, request))
             }
-            AnyEvent::Replied { client, op, .. } => {
+            _ => None,
+        };
+        self.origins.read(run, record, own_request);
+        let origin = self.origins.of(record.id);
+        let (topic, words) = match record.what {
+            // A request from a schedule gets its line when it begins.
+            AnyEvent::Input(Input::Request(..)) if own_request.is_none() => return None,
+            AnyEvent::Input(Input::Request(..)) if !self.drafts.is_empty() => (topic(Kind::OwnRequest), None),
+            AnyEvent::Input(input) => {
+                self.read_act(record, input);
+                return None;
+            }
+            AnyEvent::Invoked { .. } => {
+                let words = english.request(record.id);
+                // The input of the learner's request already has a line or a title.
+                let needs_line = origin.is_none_or(|step| self.origins.is_reworded(step, words.as_deref()));
+                needs_line.then(|| (topic(Kind::Request), words))?
+            }
+            AnyEvent::Replied { .. } => {
                 // A reply to the learner gets a line of its own. Others fold if they differ only in numbers.
-                let is_same_request =
-                    |it: &OwnRequest| it.client == client && it.begun.is_some_and(|(_, number)| number == op);
-                let (is_own, words) = (self.requests.iter().any(is_same_request), english.reply(record.id));
+                let (is_own, words) = (origin.is_some(), english.reply(record.id));
                 let name = without_digits(words.as_deref().unwrap_or_default());
                 (Topic { kind: if is_own { Kind::OwnEnd } else { Kind::End }, name, is_major: is_own }, words)
             }
             AnyEvent::MessageEnd { lost: Some(_), .. } => {
-                // Losses fold if the type of message and the reason are the same.
-                let (variant, letters) = (trace.message_type(record.id)?.variant, trace.glyph(record.id)?.letters);
-                let name = format!("{variant} {} {}", without_digits(letters), english.loss(record.id, &[])?);
+                // Losses fold if the reason is the same, and either the learner's request or the type of message.
+                let common = origin.map(|step| step.to_string()).or_else(|| english.message_type(record.id))?;
+                let name = format!("{common} {}", english.loss(record.id, &[])?);
                 (Topic { name, ..topic(Kind::Loss) }, english.label(record.id))
             }
             AnyEvent::MessageEnd { .. } => self.was_tampered_with(run, record)?.then(|| (topic(Kind::Single), None))?,
@@ -259,20 +225,9 @@ impl Account {
         Some(())
     }
 
-    /// Begins a chapter for an input, or adds it to the last chapter's act. Returns whether it needs a line instead.
-    fn read_input(&mut self, run: &AnyRun, record: &AnyRecord, input: &Input) -> bool {
+    /// Begins a chapter for an input, or adds it to the last chapter's act.
+    fn read_act(&mut self, record: &AnyRecord, input: &Input) {
         let entry = Entry { step: record.step, at: record.at, input: input.clone() };
-        if let Input::Request(client, request) = input {
-            let is_from_schedule = run.branch().script.at_step(record.step).is_none();
-            if is_from_schedule {
-                return false;
-            }
-            let words = run.state.world.request(request, Lang::En);
-            self.requests.push(OwnRequest { step: record.step, client: *client, words, begun: None });
-            if !self.drafts.is_empty() {
-                return true;
-            }
-        }
         // `acts` leaves out the inputs that the page makes by itself.
         let is_automatic = acts(core::slice::from_ref(&entry)).next().is_none();
         match self.drafts.last_mut() {
@@ -289,7 +244,6 @@ impl Account {
                 has_changed: true,
             }),
         }
-        false
     }
 
     /// Whether the message that arrives was delayed, released or made as a copy by an act.
@@ -317,8 +271,9 @@ impl Account {
             AnyEvent::MessageEnd { from, .. } => Some(from),
             _ => None,
         });
-        let words = xxh64(words.as_bytes(), 0);
-        let event = Event { record: record.id, step: record.step, at: record.at, node, receiver, prompted_by, words };
+        let (words, request) = (xxh64(words.as_bytes(), 0), self.origins.of(record.id));
+        let event =
+            Event { record: record.id, step: record.step, at: record.at, node, receiver, prompted_by, words, request };
         folding::add(&mut draft.folds, topic, event, run.state.world.node_count() >= MANY_NODES);
         draft.has_changed = true;
     }
@@ -357,8 +312,9 @@ impl Draft {
         };
         let lines = self.folds.iter().enumerate().map(|(index, fold)| {
             let cached = self.rendered.as_ref().and_then(|chapter| chapter.lines.get(index));
-            let cached = cached.filter(|line| line.records.len() == fold.events.len());
-            cached.cloned().unwrap_or_else(|| Rc::new(narrator.line(fold, &self.folds[..index], own_from)))
+            let goes_on = self.folds[index + 1..].iter().any(|later| fold.is_continued_by(later));
+            let cached = cached.filter(|line| (line.records.len(), line.goes_on) == (fold.events.len(), goes_on));
+            cached.cloned().unwrap_or_else(|| Rc::new(narrator.line(fold, &self.folds[..index], goes_on, own_from)))
         });
         Chapter {
             title: fix_spacing(&(author.to_owned() + &narrator.title(act, self.target))),

@@ -246,11 +246,11 @@ impl Counterfactual {
         self.is_exhausted && self.request_at().is_some_and(|at| self.reached() <= at)
     }
 
-    /// How the act has moved the gauges, up to a time.
-    pub fn gauges(&self, known: Micros, lang: Lang) -> Vec<String> {
+    /// How the act has moved the gauges, up to a time. Their present values are read from `run`.
+    pub fn gauges(&self, run: &AnyRun, known: Micros, lang: Lang) -> Vec<String> {
         let sentence = |finding: &Finding| match finding.difference {
             Difference::Moved(gauge, values) if finding.at <= known => {
-                Narrator { run: &self.with.run, lang }.moved(gauge, values)
+                Narrator { run, lang }.moved(gauge, values, finding.at - self.act().at())
             }
             _ => None,
         };

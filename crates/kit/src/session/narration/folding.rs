@@ -3,7 +3,8 @@
 //! A `Fold` is the events of one line, and its `Topic` is what they have in common.
 //! An event joins a line whose sentence also describes it, or else begins a new one. Once its topic has too many lines,
 //! it joins the last of them. Lines are never moved or removed. A *turning point* is a request by the learner, or the
-//! first major event of a topic since then; only message losses are folded across one.
+//! first major event of a topic since then; only message losses are folded across one, and notes that the lesson counts
+//! for a node ("gives up 4 ballots") across any but a request.
 
 use engine::sim::{Micros, NodeId, RecordId};
 
@@ -24,7 +25,7 @@ pub(super) enum Kind {
     OwnEnd,
     /// Another event that is never folded: what a fault does to a message or a write.
     Single,
-    /// The property with this index is violated.
+    /// The property with this index is broken, whether or not the run claims it.
     Violation(usize),
     /// A disk drops a write, or loses its cache in a crash.
     LostWrite,
@@ -61,6 +62,8 @@ pub(super) struct Event {
     pub prompted_by: Option<NodeId>,
     /// The hash of its English words, so that both languages fold alike.
     pub words: u64,
+    /// The step of the learner's request that it belongs to.
+    pub request: Option<u32>,
 }
 
 /// The events of one line.
@@ -94,6 +97,12 @@ impl Fold {
         }
     }
 
+    /// Whether a later line has more such notes of one of its nodes. A count in this line would then pass for their total.
+    pub fn is_continued_by(&self, later: &Self) -> bool {
+        let is_counted = self.events.len() > self.nodes.len() && matches!(self.topic.kind, Kind::Note { .. });
+        is_counted && later.topic == self.topic && later.nodes.iter().any(|id| self.nodes.contains(id))
+    }
+
     /// Forgets the events from this step on. Returns whether any is left.
     pub fn truncate(&mut self, step: u32) -> bool {
         if self.last().step >= step {
@@ -114,7 +123,8 @@ pub(super) fn add(folds: &mut Vec<Fold>, topic: Topic, event: Event, has_many_no
         Kind::Request | Kind::End | Kind::Note { .. } => {
             let turning_point = folds.iter().rposition(|fold| fold.is_turning_point).unwrap_or(0);
             let exact = exact_match(&folds[turning_point..], &topic, event).map(|index| turning_point + index);
-            exact.or_else(|| overflow_line(folds, turning_point, &topic, event, has_many_nodes))
+            let counted = counting_line(folds, &topic, event);
+            counted.or(exact).or_else(|| overflow_line(folds, turning_point, &topic, event, has_many_nodes))
         }
     };
     let index = index.unwrap_or(folds.len());
@@ -126,6 +136,13 @@ pub(super) fn add(folds: &mut Vec<Fold>, topic: Topic, event: Event, has_many_no
         folds.push(Fold { topic, events, nodes, receivers, is_uniform: true, is_turning_point });
     }
     folds[index].push(event);
+}
+
+/// The line since the learner's last request that counts such notes of the event's node.
+fn counting_line(folds: &[Fold], topic: &Topic, event: Event) -> Option<usize> {
+    let node = event.node.filter(|_| topic.kind == Kind::Note { has_plural: true })?;
+    let mut since_request = folds.iter().enumerate().rev().take_while(|(_, fold)| fold.topic.kind != Kind::OwnRequest);
+    since_request.find(|(_, fold)| fold.topic == *topic && fold.nodes == [node]).map(|(index, _)| index)
 }
 
 /// The topic's last line, if the topic has used up its lines since the line `turning_point`.

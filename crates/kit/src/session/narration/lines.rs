@@ -2,11 +2,27 @@
 
 use super::act::Gesture;
 use super::folding::{Event, Fold, Kind};
+use super::observed::without_digits;
 use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::say;
 use engine::sim::{LossReason, Micros, NodeId, RecordId};
+
+/// Parts of the names of the notes in which a node turns a message down. Those names are part of the exports, and stay.
+const REFUSALS: [&str; 6] = ["Refuse", "Reject", "Declined", "TurnedAway", "Shed", "Fenced"];
+/// A line on a request's lost messages names at most so many types of message.
+const LOST_TYPES_MAX: usize = 3;
+
+/// What a line is to the request that it belongs to.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub(super) enum Role {
+    Request,
+    Loss,
+    Refusal,
+    End,
+    Other,
+}
 
 /// One event, or several that one sentence covers.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -20,8 +36,11 @@ pub struct Line {
     pub is_essential: bool,
     /// Whether it is a request of the script.
     pub is_own_request: bool,
-    /// Whether it is the end of such a request.
-    pub(super) is_own_end: bool,
+    /// The step of the latest such request that one of its events belongs to.
+    pub(super) request: Option<u32>,
+    pub(super) role: Role,
+    /// See `Fold::is_continued_by`.
+    pub(super) goes_on: bool,
     /// Its events, in order.
     pub records: Vec<RecordId>,
     /// The time of its first event.
@@ -32,18 +51,34 @@ pub struct Line {
     pub nodes: Vec<NodeId>,
 }
 
+impl Line {
+    pub(super) fn has(&self, record: RecordId) -> bool {
+        self.records.binary_search(&record).is_ok()
+    }
+}
+
 impl Narrator<'_> {
-    /// The line for a fold, which follows the `earlier` ones. Acts from the step `own_from` on are attributed to "You".
-    pub(super) fn line(self, fold: &Fold, earlier: &[Fold], own_from: u32) -> Line {
+    /// The line for a fold, which follows the `earlier` ones, and `goes_on` in a later one. Acts from the step `own_from` on are attributed to "You".
+    pub(super) fn line(self, fold: &Fold, earlier: &[Fold], goes_on: bool, own_from: u32) -> Line {
         let last = fold.last();
         // Fall back to the text of the events table, as when the start of a request is too far back to be found.
         let as_event = || self.run.why(last.record, self.lang).pop().map(|row| row.words);
         Line {
-            sentence: fix_spacing(&self.sentence(fold, earlier, own_from).or_else(as_event).unwrap_or_default()),
+            sentence: fix_spacing(
+                &self.sentence(fold, earlier, goes_on, own_from).or_else(as_event).unwrap_or_default(),
+            ),
             is_major: fold.topic.is_major,
             is_essential: matches!(fold.topic.kind, Kind::Violation(_) | Kind::LostWrite | Kind::ReusedNumber),
             is_own_request: fold.topic.kind == Kind::OwnRequest,
-            is_own_end: fold.topic.kind == Kind::OwnEnd,
+            request: fold.events.iter().filter_map(|event| event.request).max(),
+            role: match fold.topic.kind {
+                Kind::OwnRequest => Role::Request,
+                Kind::OwnEnd => Role::End,
+                Kind::Loss => Role::Loss,
+                Kind::Note { .. } if REFUSALS.iter().any(|name| fold.topic.name.contains(name)) => Role::Refusal,
+                _ => Role::Other,
+            },
+            goes_on,
             records: fold.events.iter().map(|event| event.record).collect(),
             at: fold.events[0].at,
             step: if fold.topic.kind == Kind::Loss { fold.events[0].step } else { last.step },
@@ -51,7 +86,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn sentence(self, fold: &Fold, earlier: &[Fold], own_from: u32) -> Option<String> {
+    fn sentence(self, fold: &Fold, earlier: &[Fold], goes_on: bool, own_from: u32) -> Option<String> {
         let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
         // A line stands at its first event, so that one is its example.
         let (who, first) = (self.list(&fold.nodes), fold.events[0]);
@@ -100,6 +135,9 @@ impl Narrator<'_> {
                 ),
             },
             Kind::Loss if count > 1 => self.losses(fold)?,
+            Kind::Note { .. } if goes_on => {
+                say!(lang, "{} More such events follow.", "{}此后还有同类事件。", self.event(first.record)?)
+            }
             Kind::Note { .. } if count > 1 => self.notes(fold, earlier)?,
             _ => self.event(last.record)?,
         })
@@ -135,6 +173,9 @@ impl Narrator<'_> {
         let (label, from, to) = (self.label(first)?, self.list(&fold.nodes), self.list(&fold.receivers));
         let like = if fold.is_uniform { "" } else { lang.pick("like ", "之类的") };
         let (count, lost) = (fold.events.len(), self.loss(first, &fold.receivers)?);
+        if let Some(types) = self.lost_types(fold) {
+            return Some(say!(lang, "{count} messages are {lost}: {types}.", "{count} 条消息{lost}：{types}。"));
+        }
         // Both lists together would suggest a cut between each sender and each receiver.
         if reason == LossReason::Cut && fold.nodes.len() > 1 && fold.receivers.len() > 1 {
             return Some(say!(
@@ -148,6 +189,34 @@ impl Narrator<'_> {
             "{count} messages {like}“{label}” from {from} to {to} are {lost}.",
             "{from} 发给 {to} 的 {count} 条“{label}”{like}消息{lost}。"
         ))
+    }
+
+    /// Tells types of message apart. One variant can wrap several, which then differ in their letters.
+    pub(super) fn message_type(self, id: RecordId) -> Option<String> {
+        let trace = self.run.trace();
+        Some(format!("{} {}", trace.message_type(id)?.variant, without_digits(trace.glyph(id)?.letters)))
+    }
+
+    /// Lists a line's lost messages by their types. `None` if they all have the same.
+    fn lost_types(self, fold: &Fold) -> Option<String> {
+        let (lang, mut types) = (self.lang, Vec::<(_, Event, usize)>::new());
+        for event in &fold.events {
+            let variant = self.message_type(event.record)?;
+            match types.iter_mut().find(|(known, ..)| *known == variant) {
+                Some((.., count)) => *count += 1,
+                None => types.push((variant, *event, 1)),
+            }
+        }
+        let mut words = Vec::new();
+        for (_, first, count) in types.iter().take(LOST_TYPES_MAX) {
+            let (label, from, to) = (self.label(first.record)?, self.name(first.node?), self.name(first.receiver?));
+            words.push(match count {
+                1 => say!(lang, "“{label}” from {from} to {to}", "{from} 发给 {to} 的“{label}”"),
+                _ => say!(lang, "{count} like “{label}”", "{count} 条“{label}”之类的消息"),
+            });
+        }
+        words.extend((types.len() > LOST_TYPES_MAX).then(|| say!(lang, "and others", "还有其他消息")));
+        (types.len() > 1).then(|| words.join(lang.pick(", ", "，")))
     }
 
     fn notes(self, fold: &Fold, earlier: &[Fold]) -> Option<String> {
@@ -177,8 +246,8 @@ impl Narrator<'_> {
             }
             _ => say!(
                 lang,
-                "{} It is the first of {count} such events.",
-                "{}这是 {count} 次同类事件中的第一次。",
+                "{} This line stands for {count} such events.",
+                "{}这一行代表 {count} 次同类事件。",
                 self.event(fold.events[0].record)?
             ),
         })

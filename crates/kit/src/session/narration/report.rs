@@ -147,7 +147,7 @@ impl Narration {
             is_own: last.act().step() >= own_from,
             is_suggested: false,
             consequences: Vec::new(),
-            gauges: main.gauges(known_until, lang),
+            gauges: AnyRun::of(run).map(|run| main.gauges(run, known_until, lang)).unwrap_or_default(),
             next_at: [main, last].into_iter().filter_map(|it| it.next_at(known_until)).min(),
             // Only if neither the fault nor the request has made a difference.
             ending: main.no_difference(known_until, lang).and(last.no_difference(known_until, lang)),

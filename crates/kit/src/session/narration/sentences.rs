@@ -5,9 +5,10 @@ use crate::scene::Pictogram;
 use crate::session::api::session::Session;
 use crate::session::lesson::declarations::Gauge;
 use crate::session::run::any_run::AnyRun;
+use crate::session::view::fault_labels::short;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, LossReason, NodeId, RecordId};
+use engine::sim::{Input, LossReason, Micros, NodeId, RecordId};
 
 /// Says what happened in one run.
 #[derive(Copy, Clone)]
@@ -116,25 +117,35 @@ impl Narrator<'_> {
         })
     }
 
-    /// Describes the gauge with this index, given its values before the act, with it and without it. It "rose" or
-    /// "fell" only if it changed noticeably over time, in the direction in which the act pushed it.
-    pub fn moved(self, index: usize, [before, with, without]: [u32; 3]) -> Option<String> {
+    /// Describes the gauge with this index, given its values before the act, and with and without the act some time
+    /// `after` it. It "rose" or "fell" only if it changed noticeably over time, in the direction in which the act pushed
+    /// it. The sentence always has the gauge's present value.
+    pub fn moved(self, index: usize, [before, with, without]: [u32; 3], after: Micros) -> Option<String> {
         let (lang, past) = (self.lang, self.run.past(self.run.now, None));
-        let Gauge { name, unit, noticeable, .. } = self.run.state.world.gauges(&past, lang).into_iter().nth(index)?;
+        let Gauge { name, unit, noticeable, value: now, .. } =
+            self.run.state.world.gauges(&past, lang).into_iter().nth(index)?;
         let act_raised_it = with > without;
-        let moved_that_way = with.abs_diff(before) >= noticeable.max(1) && (with > before) == act_raised_it;
-        Some(match (act_raised_it, moved_that_way) {
+        let moved_that_way = |to: u32| to.abs_diff(before) >= noticeable.max(1) && (to > before) == act_raised_it;
+        let to = if moved_that_way(now) { now } else { with };
+        let change = match (moved_that_way(with), act_raised_it) {
             (true, true) => {
-                say!(lang, "{name} rose from {before} to {with}{unit}.", "{name}从 {before} 升到了 {with}{unit}。")
+                say!(lang, "{name} rose from {before} to {to}{unit}", "{name}从 {before} 升到了 {to}{unit}")
             }
-            (false, true) => {
-                say!(lang, "{name} fell from {before} to {with}{unit}.", "{name}从 {before} 降到了 {with}{unit}。")
+            (true, false) => {
+                say!(lang, "{name} fell from {before} to {to}{unit}", "{name}从 {before} 降到了 {to}{unit}")
             }
-            _ => say!(
-                lang,
-                "{name}: {with}{unit}. Without this act it would be {without}{unit}.",
-                "{name}为 {with}{unit}，没有这个操作则是 {without}{unit}。"
-            ),
+            (false, _) => {
+                let after = short(after);
+                say!(
+                    lang,
+                    "{name} after {after}: {with}{unit}, against {without}{unit} without this act",
+                    "{after} 后，{name}为 {with}{unit}，没有这个操作则是 {without}{unit}"
+                )
+            }
+        };
+        Some(match now == if moved_that_way(with) { to } else { with } {
+            true => say!(lang, "{change}.", "{change}。"),
+            false => say!(lang, "{change}; now {now}{unit}.", "{change}；现在是 {now}{unit}。"),
         })
     }
 
