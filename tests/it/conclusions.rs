@@ -1,6 +1,10 @@
 //! The last sentence of an account: after a crash, a drop, a partition and its heal, in five lessons' playgrounds.
 
+use crate::common::cli::{program, run_with_stdin, text};
 use crate::free_play::{act, assert_contains_in_order, fault_message, report_after};
+use kit::session::playground::promise;
+use netsplit::checks::Verdict;
+use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::sim::MessageFault;
 use testkit::suites::playground::Trial;
@@ -49,8 +53,9 @@ fn voting() {
         ("request C compute 7", "M1", 500, "from 2 of 3 modules"),
         ("request C compute 7", "M1", 1, "The client still waits"),
         ("request C compute 7", "output", 1, "the voter has decided, but its output has not arrived"),
-        ("request C compute 7", "output", 500, "nothing came from the only voter"),
+        ("request C compute 7", "output", 500, "the voter decided, but its output did not arrive"),
         ("crash V; request C compute 7", "", 2_000, "nothing came from the only voter"),
+        ("partition V | M1,M2,M3; request C compute 7", "", 900, "no module's answer reached the voter"),
         ("partition M1,M2 | M3,V,C; request C compute 7", "", 500, "did not get 2 equal answers"),
         ("heal all", "", 500, "the client can get the right result"),
     ]);
@@ -60,15 +65,15 @@ fn voting() {
 #[rustfmt::skip]
 fn paxos() {
     assert_concludes("paxos", &[
-        ("crash A1; request P1 propose 1", "", 200, "4 of 5 acceptors voted for value 1, and 3 are enough"),
-        ("request P1 propose 1", "A1", 200, "4 other acceptors promised, and 3 are enough"),
+        ("crash A1; request P1 propose 1", "", 200, "4 of 5 acceptors voted for value 1, and a quorum is 3"),
+        ("request P1 propose 1", "A1", 200, "4 of the other acceptors promised, and a quorum is 3"),
         ("request P1 propose 1; crash P1; request P2 propose 2", "", 200, "P1 stopped before it had won enough votes"),
-        ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 acceptors but reaches 2"),
+        ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 of the acceptors but reaches 2"),
         ("heal all", "", 3_000, "5 of 5 acceptors voted for value 1"),
-        ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 acceptors"),
+        ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1", "", 500, "P1 needs 3 of the acceptors"),
         ("heal all", "", 3_000, "P1 gave up ballot 1.1 because too few answered in time. Its ballot"),
         ("partition P1,A1,A2 | P2,A3,A4,A5,L1; request P1 propose 1; request P2 propose 2", "", 500, "for value 2"),
-        ("heal all", "", 3_000, "had already chosen value 2, since 3 votes are enough. P1 therefore had to adopt it"),
+        ("heal all", "", 3_000, "had already chosen value 2, since a quorum is 3. P1 therefore had to adopt it"),
     ]);
 }
 
@@ -101,4 +106,47 @@ fn consistent_hashing() {
         ("partition S3 | S1,S2,S4,S5,R1,C1", "", 6_000, "waits until S3 is back"),
         ("heal all", "", 3_000, "It has joined again, and its keys have moved back. 6 of 6 stored keys can be read"),
     ]);
+}
+
+/// What `netsplit run --explain` prints for a script.
+fn explain(arguments: &str, script: &str) -> String {
+    let mut command = program();
+    command.arg("run").args(arguments.split(' ')).args(["--explain", "--script", "-"]);
+    text(&run_with_stdin(&mut command, script.replace("; ", "\n").as_bytes()).stdout).to_owned()
+}
+
+/// The arguments of a run, its script, and what it prints, in parts that `|` separates.
+#[rustfmt::skip]
+const REASONS: &[(&str, &str, &str)] = &[
+    ("retry", "0s crash S; 100ms request C1 quote; 2s request C1 quote; 3s request C1 pay 5; 3500ms end",
+        "Now: The open breaker stopped the payment before it was sent."),
+    ("retry --param keep_keys_s=1", "0s cut S>C1; 100ms request C1 pay 5; 3s end",
+        "It had forgotten the key, which it keeps for only 1 s"),
+    ("raft --nodes 3", "500ms cut S1>S2; 500ms cut S3>S2; 10s end", "Now: Leaders come and go. S2 hears no other server"),
+    ("paxos --param mode=multi --nodes 3", "1s cut S1>S2; 1s cut S3>S2; 10s end", "Now: Leaders come and go. S2 hears no other server"),
+    ("raft --param pre_vote=on", "663ms drop 80; 738ms drop 87; 813ms drop 94; 2s end", "Now: S1 timed out, but it has won no pre-vote"),
+    ("raft --seed 3", "600ms partition S2 | S1,S3,S4,S5; 770ms heal all; 3s end", "Now: S5 leads and reaches 5 of 5"),
+    ("consistent-hashing", "100ms request C1 put k1 1; 1s crash S2; 1500ms request R1 leave S2; 6s end",
+        "Now: S2 did not answer, so the change went on without it."),
+    ("paxos --param phase_1_quorum=5", "0s crash L1; 10ms request P1 propose 1; 1s end", "and a quorum is 1, so it is chosen"),
+    ("voting --param mode=byzantine", "0s lie G4 opposite; 100ms request G1 attack; 101ms drop 0; 1s end",
+        "order” is broken.|Now: In the next battle, with 1 of 4"),
+];
+
+#[test]
+fn a_reason_is_that_of_the_trace_and_not_the_usual_one() {
+    for (arguments, script, expected) in REASONS {
+        assert_contains_in_order(&explain(arguments, script), &Vec::from_iter(expected.split('|')));
+    }
+}
+
+#[test]
+fn a_promise_that_is_in_fact_broken_takes_the_place_of_the_main_one() {
+    let mut run = crate::free_play::open("voting", &[("mode", 2)]);
+    act(&mut *run, "lie G4 opposite; request G1 attack");
+    fault_message(&mut *run, "attack", MessageFault::Drop);
+    report_after(&mut *run, 1_000);
+    let shown = promise(&*run, None, Lang::En).unwrap();
+    let Some(Verdict::Unclaimed(_, why)) = shown.verdict else { panic!("{shown:?}") };
+    assert_contains_in_order(why.get(Lang::En), &["in fact broken", "retreat"]);
 }

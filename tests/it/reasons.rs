@@ -102,7 +102,7 @@ const RULES: &[Rule] = &[
     ("paxos", "had already chosen", |it| {
         let (last_vote, words) = (it.credited.first()?, [": accepts", it.said("'s ballot ")]);
         let voters = BTreeSet::from_iter(it.until(last_vote, &words).map(|row| row.node));
-        Some(voters.len() >= it.said("since ").parse().ok()? && last_vote.id < it.credited.last()?.id)
+        Some(voters.len() >= it.said("quorum is ").parse().ok()? && last_vote.id < it.credited.last()?.id)
     }),
     ("paxos", "because a promise reported", |it| {
         let value = format!("value {}", it.said("adopt value "));
@@ -184,6 +184,15 @@ fn random_act(run: &dyn Session, random: &mut Random) -> Vec<Input> {
     }
 }
 
+/// Finds "1 are" and "1 servers".
+fn has_plural_of_one(sentence: &str) -> bool {
+    let words = Vec::from_iter(sentence.split([' ', '.', ',']));
+    let is_plural =
+        |word: &str| word == "are" || word.ends_with('s') && !["is", "was", "has", "s", "ms"].contains(&word);
+    let is_number_of = |word: &str| ["of", "attempt", "Attempt", "value", "entry", "view", "term"].contains(&word);
+    words.windows(3).any(|it| !is_number_of(it[0]) && it[1] == "1" && is_plural(it[2]))
+}
+
 /// Plays one run, and judges each new conclusion. Returns the phrases of the rules that applied, or what was untrue.
 fn play(entry: &Entry, seed: u64) -> Result<Vec<&'static str>, String> {
     let (id, random, mut met) = (entry.about.id, &mut Random::stream(seed, 0), Vec::new());
@@ -203,6 +212,9 @@ fn play(entry: &Entry, seed: u64) -> Result<Vec<&'static str>, String> {
         // The trial is left out, since it adds no cause from the past.
         let Some(report) = Narration::of(&*run, 0, None).map(|it| it.report(&*run, 0, 0, Lang::En)) else { continue };
         let sentence = report.conclusion.unwrap_or_default();
+        if has_plural_of_one(&sentence) {
+            return Err(format!("{id} {seed}: “{sentence}”"));
+        }
         let rules =
             Vec::from_iter(RULES.iter().filter(|(lesson, phrase, _)| *lesson == id && sentence.contains(phrase)));
         if rules.is_empty() && !sentence.contains("because") {

@@ -49,7 +49,7 @@ fn blocked_client(world: &World<Ch>, lang: Lang) -> Option<String> {
 fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     let _change = aftermath.notes().find(|(_, note)| matches!(note, Note::Joins(_) | Note::Leaves(_)))?;
     // The node that a `Fetch` of the latest proposal failed to reach. It becomes `waited_for` at the commit.
-    let (mut lost_fetch_to, mut waited_for) = (None, None);
+    let (mut lost_fetch_to, mut has_answered, mut waited_for) = (None, false, None);
     // The node and the key of the latest lost `Read`. It becomes `retried_read` when that key is served.
     let mut lost_read: Option<(NodeId, Key)> = None;
     let mut retried_read = None;
@@ -62,14 +62,17 @@ fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
                     _ => None,
                 });
                 match sent {
-                    Some(Message::Fetch { .. }) => lost_fetch_to = Some(*to),
+                    Some(Message::Fetch { .. }) => (lost_fetch_to, has_answered) = (Some(*to), false),
                     Some(Message::Read { key, .. }) => lost_read = Some((*to, *key)),
                     _ => {}
                 }
             }
+            What::Sent { from, payload, .. } if matches!(**payload, Message::Transfer(..)) => {
+                has_answered |= Some(*from) == lost_fetch_to;
+            }
             What::Noted { note, .. } => match note {
                 Note::Proposes(_) => (lost_fetch_to, waited_for) = (None, None),
-                Note::Commits(_) => waited_for = lost_fetch_to,
+                Note::Commits(_) => waited_for = lost_fetch_to.map(|id| (id, has_answered)),
                 Note::ClientGaveUp(_) => lost_read = None,
                 Note::Served(key, ..) if lost_read.is_some_and(|(_, lost_key)| lost_key == *key) => {
                     retried_read = lost_read
@@ -79,7 +82,14 @@ fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
             _ => {}
         }
     }
-    let id = waited_for?;
+    let (id, has_answered) = waited_for?;
+    if !has_answered {
+        return Some(say!(
+            lang,
+            "S{id} did not answer, so the change went on without it.",
+            "S{id} 没有应答，所以变更没有等它就完成了。"
+        ));
+    }
     let also =
         if retried_read.is_some_and(|(node, _)| node == id) { lang.pick(" and the read", "和读请求") } else { "" };
     Some(say!(

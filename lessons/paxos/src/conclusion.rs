@@ -99,7 +99,7 @@ fn already_chosen(aftermath: &Aftermath<Paxos>, lang: Lang) -> Option<Conclusion
                 let need = votes_needed(paxos);
                 let sentence = say!(
                     lang,
-                    "{winner}'s ballot {won} had already chosen {value}, since {need} votes are enough. {who} therefore had to adopt it in ballot {ballot}.",
+                    "{winner}'s ballot {won} had already chosen {value}, since a quorum is {need}. {who} therefore had to adopt it in ballot {ballot}.",
                     "{winner} 的提案 {won} 已经选定了{value}（{need} 票就够），所以 {who} 的提案 {ballot} 只能沿用这个值。"
                 );
                 return Some(Conclusion::new(sentence, &[last_vote?, record]));
@@ -172,7 +172,7 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
         if *ballot == vote.ballot && others >= promises {
             return say!(
                 lang,
-                "{others} other acceptors promised, and {promises} are enough. The vote that followed chose {value}.",
+                "{others} of the other acceptors promised, and a quorum is {promises}. The vote that followed chose {value}.",
                 "另有 {others} 个接受者作出了承诺，而 {promises} 个就够。随后的投票选定了{value}。"
             );
         }
@@ -187,15 +187,15 @@ fn why_chosen(aftermath: &Aftermath<Paxos>, vote: Vote, lang: Lang) -> String {
         let (gone, winner) = (name(paxos, gone), name(paxos, winner));
         return say!(
             lang,
-            "{gone} stopped before it had won enough votes. Only the first {promises} promises (a quorum) counted, and none of those reported a vote, so {winner} was free to get {value} chosen.",
-            "{gone} 还没得到足够的票就停止了。只有最先到的 {promises} 个承诺（法定人数）算数，它们都没有报告已接受的值，因此 {winner} 可以让{value} 被选定。"
+            "{gone} stopped before it had won enough votes. Only the first quorum of promises counted, and it reported no vote, so {winner} was free to get {value} chosen.",
+            "{gone} 还没得到足够的票就停止了。只有最先凑够法定人数的那些承诺算数，它们都没有报告已接受的值，因此 {winner} 可以让{value} 被选定。"
         );
     }
     let (count, all) =
         (count_acceptors(paxos, &|id| disk(id).votes.get(&FIRST_INSTANCE) == Some(&vote)), paxos.acceptors().count());
     say!(
         lang,
-        "{count} of {all} acceptors voted for {value}, and {votes} are enough, so it is chosen.",
+        "{count} of {all} acceptors voted for {value}, and a quorum is {votes}, so it is chosen.",
         "{all} 个接受者中有 {count} 个接受了{value}，而 {votes} 个就够，所以它已被选定。"
     )
 }
@@ -214,12 +214,12 @@ fn best_attempt(world: &World<Paxos>, lang: Lang) -> Option<Attempt> {
     let sentence = match reach >= need {
         true => say!(
             lang,
-            "{who} is still trying. It reaches {reach} acceptors{both_ways}, and needs answers from {need}.",
+            "{who} is still trying. It reaches {reach} of the acceptors{both_ways}, and needs answers from {need}.",
             "{who} 仍在尝试。它能{both_ways}联系上 {reach} 个接受者，需要其中 {need} 个答复。"
         ),
         false => say!(
             lang,
-            "{who} needs {need} acceptors but reaches {reach}{both_ways}, so it must wait for more to come back.",
+            "{who} needs {need} of the acceptors but reaches {reach}{both_ways}, so it must wait for more to come back.",
             "{who} 需要 {need} 个接受者，却只能{both_ways}联系上 {reach} 个，只好等更多接受者恢复。"
         ),
     };

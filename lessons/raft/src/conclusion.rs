@@ -11,7 +11,7 @@ use crate::outlook::{Reach, best_candidate, best_connected, can_talk, is_open, o
 use crate::protocol::{FIRST_EDITION, Message, Note, Raft, Reply};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
-use engine::sim::{Input, NodeId, RecordId, What};
+use engine::sim::{Input, LossReason, NodeId, RecordId, What};
 use kit::session::playground::Played;
 use kit::session::{Aftermath, Conclusion};
 
@@ -126,7 +126,7 @@ fn explain_election(aftermath: &Aftermath<Raft>, leader: NodeId, Reach { reached
                     + &explain_repeated_request(aftermath, leader, lang).unwrap_or_else(|| {
                         say!(
                             lang,
-                            "{majority} servers are enough to elect it and to commit.",
+                            "A majority of {majority} is enough to elect it and to commit.",
                             "当选和提交都只需 {majority} 台。"
                         )
                     })
@@ -261,12 +261,23 @@ fn disrupter(aftermath: &Aftermath<Raft>) -> Option<NodeId> {
             }
             What::Noted { note: Note::BecameLeader { .. }, .. } => {
                 let (_, candidate) = highest_candidacy?;
-                return has_deposed_leader.then_some(candidate);
+                return (has_deposed_leader && was_cut_off(aftermath, candidate)).then_some(candidate);
             }
             _ => {}
         }
     }
     None
+}
+
+/// Whether cuts have kept a server's messages from so many others that it could not get a majority.
+fn was_cut_off(aftermath: &Aftermath<Raft>, id: NodeId) -> bool {
+    let is_lost = |other: &NodeId| {
+        aftermath.records.iter().any(|it| {
+            matches!(it.what, What::Lost { from, to, reason: LossReason::Cut, .. } if [(id, *other), (*other, id)].contains(&(from, to)))
+        })
+    };
+    let all = Reach::of(aftermath.world, id).all;
+    aftermath.world.protocol().server_ids().filter(is_lost).count() >= all - all / 2
 }
 
 /// Why a dropped message has done no harm.
@@ -283,8 +294,20 @@ fn explain_dropped_message(
     }
     let mut records = aftermath.records.iter();
     let next = records.find(|it| matches!(it.what, What::Delivered { from: a, to: b, .. } if (a, b) == (from, to)));
-    let mut credited = None;
+    // With pre-vote, a follower can time out without becoming a candidate.
+    let mut before = aftermath.all().rev().skip_while(|it| next.is_some_and(|next| it.id >= next.id));
+    let timeout = before.find_map(|it| match it.what {
+        What::Noted { node, note: Note::AskedForPreVotes { .. } } if node == to => Some(Some(it.id)),
+        What::Delivered { from: a, to: b, .. } if (a, b) == (from, to) => Some(None),
+        _ => None,
+    });
+    let mut credited = timeout.flatten().filter(|_| from == leader);
     let sentence = match message {
+        _ if credited.is_some() => say!(
+            lang,
+            "S{to} timed out, but it has won no pre-vote, so no election has begun and S{leader} still leads.",
+            "S{to} 超时了，但没有赢得预投票，所以没有发起选举，S{leader} 仍是领导者。"
+        ),
         Message::AppendEntries(append) if from == leader && append.entries.is_empty() => match next {
             Some(next) => {
                 credited = Some(next.id);
@@ -310,7 +333,7 @@ fn explain_dropped_message(
             credited = Some(victory(aftermath, leader)?);
             say!(
                 lang,
-                "S{leader} has won without that message, because {majority} of {all} votes are enough.",
+                "S{leader} has won without that message, because it needs only {majority} of {all} votes.",
                 "没有那条消息，S{leader} 也当选了，因为 {all} 票中有 {majority} 票就够。"
             )
         }

@@ -1,7 +1,7 @@
 //! Why a request has survived a fault, or what it waits for.
 
 use crate::outlook::{outlook, runs};
-use crate::protocol::{BACKUP, FIRST_CLIENT, Message, Note, Reply, Retry};
+use crate::protocol::{BACKUP, FIRST_CLIENT, Message, Note, Reply, Retry, Why};
 use crate::view::is_open;
 use engine::i18n::{Lang, say};
 use engine::sim::{RecordId, What};
@@ -26,6 +26,8 @@ struct Payment {
     /// Whether the request began among the records, so that none of its calls is missed.
     is_whole: bool,
     has_retried: bool,
+    has_timed_out: bool,
+    was_stopped_by_breaker: bool,
     has_asked_backup: bool,
     charge: Option<(RecordId, Caller)>,
     /// The last call that the service recognised by its key.
@@ -51,6 +53,12 @@ impl Payment {
                 What::Noted { note: Note::WillRetry { sequence: it, .. }, .. } if it == sequence => {
                     payment.has_retried = true
                 }
+                What::Noted { note: Note::TimedOut { sequence: it, .. }, .. } if it == sequence => {
+                    payment.has_timed_out = true
+                }
+                What::Noted { note: Note::StoppedTrying { sequence: it, why: Why::Breaker }, .. } if it == sequence => {
+                    payment.was_stopped_by_breaker = true
+                }
                 What::Noted { note: Note::AskedBackup { sequence: it }, .. } if it == sequence => {
                     payment.has_asked_backup = true
                 }
@@ -60,6 +68,10 @@ impl Payment {
             }
         }
         payment
+    }
+
+    fn was_never_sent(&self) -> bool {
+        self.is_whole && self.was_stopped_by_breaker && !self.has_timed_out && !self.has_retried
     }
 
     /// Why a payment that the service has confirmed came about. `None` if nothing went wrong with it.
@@ -115,11 +127,18 @@ impl Payment {
             (Some(_), false) => lang.pick("So the client reported a failure.", "所以客户端报告了失败。"),
             (None, false) => lang.pick("It is not sent again.", "它不会再被重发。"),
         };
-        let failed = say!(
-            lang,
-            "The request failed, because no attempt succeeded in time.",
-            "请求失败了，因为没有一次尝试及时成功。"
-        );
+        let failed = match self.was_never_sent() {
+            true => say!(
+                lang,
+                "The request failed: the open breaker stopped it before it was sent.",
+                "请求失败了：断路器已断开，它还没发出就被拦下了。"
+            ),
+            false => say!(
+                lang,
+                "The request failed, because no attempt succeeded in time.",
+                "请求失败了，因为没有一次尝试及时成功。"
+            ),
+        };
         charge.unwrap_or_else(|| Conclusion::new(failed, &[end])).then(more, lang)
     }
 
@@ -140,19 +159,26 @@ fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<Conclusio
     let world = aftermath.world;
     let kept = &world.slot(BACKUP)?.disk.kept;
     if let Some(oldest) = kept.first().filter(|_| runs(world, BACKUP)) {
+        let payment = Payment::of(aftermath, oldest.id.sequence);
         let holds = match kept.len() {
-            1 => say!(
+            1 if payment.was_never_sent() => say!(
+                lang,
+                "The open breaker stopped the payment before it was sent. The backup holds it, and sends it until a receipt comes.",
+                "断路器已断开，这笔付款还没发出就被拦下了。备用节点保存着它，会不断转交，直到收到收据。"
+            ),
+            1 if payment.has_timed_out => say!(
                 lang,
                 "The client got no receipt in time, so the backup holds a payment, and sends it until one comes.",
                 "客户端没有及时等到收据，所以备用节点保存着一笔付款，会不断转交，直到收到收据。"
             ),
-            count => say!(
+            _ => say!(
                 lang,
-                "The client got no receipts in time, so the backup holds {count} payments, and sends each until one comes.",
-                "客户端没有及时等到收据，所以备用节点保存着 {count} 笔付款，会不断转交，直到每笔都收到收据。"
+                "Unconfirmed payments that the backup holds: {}. It sends each until a receipt comes.",
+                "备用节点保存着 {} 笔未确认的付款，会不断转交，直到每笔都收到收据。",
+                kept.len()
             ),
         };
-        let charge = Payment::of(aftermath, oldest.id.sequence).unnoticed_charge(lang);
+        let charge = payment.unnoticed_charge(lang);
         return Some(charge.map_or_else(|| holds.clone().into(), |charge| charge.then(&holds, lang)));
     }
     let client = world.node(FIRST_CLIENT)?.client()?;

@@ -27,9 +27,11 @@ enum Ending {
 /// result, or if no sentence here fits it.
 fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang: Lang) -> Option<Conclusion> {
     let (need, all) = (needed(majority), majority.modules);
+    // The voter's id follows those of the modules.
+    let voter_id = NodeId(majority.modules);
     // `vote` is the voter's note on the open request. When that request ends, the note moves into `ending`.
     let (mut vote, mut ending) = (None, None);
-    for record in &aftermath.records {
+    for record in aftermath.all() {
         match &record.what {
             What::Input { input, .. } if !matches!(**input, Input::Request(..)) => ending = None,
             What::Noted { note, .. } => match Majority::note_of(note) {
@@ -50,8 +52,6 @@ fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang:
     let waits = matches!(client, Some(Node::Client(client)) if client.waiting.is_some());
     if waits && ending.is_none() && aftermath.dropped.is_some() {
         let round = aftermath.world.slot(majority.client_id())?.disk.majority.rounds;
-        // The voter's id follows those of the modules.
-        let voter_id = NodeId(majority.modules);
         let voter = Majority::node(aftermath.world, voter_id);
         if matches!(voter, Some(Node::Voter(voter)) if voter.round == round && voter.output.is_some()) {
             return Some(say!(
@@ -70,16 +70,29 @@ fn explain_latest_vote(majority: &Majority, aftermath: &Aftermath<Voting>, lang:
         );
     }
     let (vote, ending) = ending?;
+    let since_request = aftermath.all().rev().take_while(|it| !matches!(it.what, What::Invoked { .. }));
+    let mut deliveries = since_request.filter(|it| matches!(it.what, What::Delivered { to, .. } if to == voter_id));
+    let has_heard_nothing = kit::is_awake(aftermath.world, voter_id) && deliveries.next().is_none();
     let sentence = match (vote.map(|(_, note)| note), ending) {
         (Some(Note::Voted { votes, .. }), Ending::RightOutput) => say!(
             lang,
             "The result is right: the voter got it from {votes} of {all} modules, which is all that it needs.",
             "结果正确：{all} 个模块中有 {votes} 个把它送到了表决器，这就够了。"
         ),
-        (Some(Note::NoMajority { .. }), Ending::RightOutput | Ending::OtherOutput) => say!(
+        (Some(Note::NoMajority { .. }), _) => say!(
             lang,
             "There is no result, because the voter did not get {need} equal answers in time.",
             "没有结果，因为表决器没能及时收到 {need} 个相同的答案。"
+        ),
+        (Some(Note::Voted { .. }), Ending::GaveUp) => say!(
+            lang,
+            "There is no result: the voter decided, but its output did not arrive in time, and nothing is sent twice.",
+            "没有结果：表决器作出了决定，但它的输出没有及时送到，而消息都不会重发。"
+        ),
+        (None, Ending::GaveUp) if has_heard_nothing => say!(
+            lang,
+            "There is no result: no module's answer reached the voter in time, and nothing is sent twice.",
+            "没有结果：没有哪个模块的答案及时送到表决器，而消息都不会重发。"
         ),
         (_, Ending::GaveUp) => say!(
             lang,

@@ -6,6 +6,7 @@
 //! `client_impaired`, `budget_disturbed`, `stampede_excused` and `lost_payment`.
 
 use super::payments::Payments;
+use crate::protocol::Variant;
 use crate::protocol::policy::idempotency::Key;
 use crate::protocol::{BACKUP, BudgetRule, Call, Node, Note, Reply, Retry, Stage, Timer};
 use crate::view::name;
@@ -13,6 +14,7 @@ use engine::checks::{Monitor, Signal};
 use engine::i18n::{Text, say, text};
 use engine::sim::{Input, Micros, NodeId, Record, RecordId, What, World};
 use kit::scene::decimal;
+use kit::session::short;
 use kit::{add_once, answers, bilingual, find_in_notes, is_down, join_with, notes, runs_at_full_speed};
 use litemap::LiteMap;
 use std::collections::VecDeque;
@@ -27,10 +29,21 @@ pub(super) fn charged_twice(
     world: &World<Retry>,
     records: &[Record<Retry>],
 ) -> Option<Text> {
-    match payments.follow(world, records) {
+    let what = match payments.follow(world, records) {
         Some(was_charged) => charged_request(records).filter(|_| was_charged).map(double_charge_text),
         None => number_charged_twice(charged, world, records),
+    }?;
+    // With one key for all attempts and no loss of data, only the key's expiry lets a second charge through.
+    let retry = world.protocol();
+    let has_one_key = ![Variant::NoKey, Variant::KeyForEachAttempt].into_iter().any(|it| retry.variants.has(it));
+    if !has_one_key || world.last_data_loss().is_some() {
+        return Some(what);
     }
+    let (en, zh, kept_for) = (what.en, what.zh, short(retry.keep_keys_for));
+    Some(Text::made(
+        format!("{en} It had forgotten the key, which it keeps for only {kept_for} by its own clock."),
+        format!("{zh}它按自己的时钟只把幂等键保留 {kept_for}，当时已经忘了这个键。"),
+    ))
 }
 
 /// Hits when one request number is charged twice.
