@@ -1,7 +1,7 @@
 //! The sentence that says, after a fault, whether reads and writes still work, and which price a read gets.
 
-use crate::prices::{cache, is_app, is_delete_due, open, price, stale};
-use crate::protocol::{CACHE, DATABASE, LookAside, Message, Step};
+use crate::prices::{cache, is_app, is_delete_due, price, stale};
+use crate::protocol::{CACHE, DATABASE, LookAside};
 use crate::words::number;
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId, World};
@@ -16,8 +16,6 @@ enum Situation {
     CutOff(NodeId),
     /// With the cached price, if there is one.
     NoDatabase(Option<u32>),
-    /// The database is not running and the cache is empty, but its last answer may still fill the cache.
-    LastFill,
     Healthy,
 }
 
@@ -31,13 +29,7 @@ fn situation(world: &World<LookAside>) -> Situation {
     } else if let Some(old) = stale(world).filter(|_| is_permanent) {
         Situation::Stale(old)
     } else if !is_awake(world, DATABASE) {
-        let mut messages = world.in_flight().values().map(|flight| &*flight.payload);
-        let is_filling = open(world).any(|it| it.step == Step::Store)
-            || messages.any(|it| matches!(it, Message::Price { .. } | Message::Store { .. }));
-        match cache(world).price {
-            None if is_filling => Situation::LastFill,
-            cached => Situation::NoDatabase(cached),
-        }
+        Situation::NoDatabase(cache(world).price)
     } else {
         let cut_off = apps.find(|id| !reaches(*id, CACHE) || !reaches(*id, DATABASE));
         cut_off.map_or(Situation::Healthy, Situation::CutOff)
@@ -55,8 +47,6 @@ pub fn outlook(world: &World<LookAside>, lang: Lang) -> Outlook {
             "数据库没有运行。读取仍能从缓存得到 {cached}，写入只能等待。"),
         Situation::NoDatabase(None) => say("The database is not running and the cache is empty, so reads and writes wait.",
             "数据库没有运行，缓存又是空的，读写都只能等待。"),
-        Situation::LastFill => say("The database is not running, so writes wait. Reads wait too, unless the price that it last gave out gets into the cache.",
-            "数据库没有运行，写入只能等待。除非它最后给出的价格进入缓存，否则读取也只能等待。"),
         Situation::CutOff(id) if can_talk(world, id, CACHE) => say("A{} cannot reach the database, so only its hits are answered.",
             "A{} 联系不上数据库，只有命中缓存的读取能完成。", number(id)),
         Situation::CutOff(id) => say("A{} cannot reach the cache, so it can finish neither a read nor a write.",

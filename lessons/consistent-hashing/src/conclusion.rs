@@ -4,11 +4,12 @@
 //! The keeper's disk has the current ring (`view`), and during a change the next one (`pending`). A change is committed
 //! once its new replicas have fetched their keys. Each helper returns `None` if its sentence does not apply.
 
-use crate::outlook::{has, outlook, talk};
+use crate::outlook::{has, outlook};
 use crate::protocol::{Key, Message, Node, Note, Reply};
 use crate::{Ch, HashingLesson};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, What, World};
+use kit::can_talk;
 use kit::session::{Aftermath, Conclusion, Picture};
 
 pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> Conclusion {
@@ -31,11 +32,11 @@ pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> Conclusion {
 /// A request for a key of a node out of reach, which holds up its client's other requests.
 fn blocked_client(world: &World<Ch>, lang: Lang) -> Option<String> {
     let keeper = world.protocol().keeper();
-    world.protocol().client_ids().filter(|id| talk(world, keeper, *id)).find_map(|id| {
+    world.protocol().client_ids().filter(|id| can_talk(world, keeper, *id)).find_map(|id| {
         let Node::Client(client) = world.node(id)? else { return None };
         let key = client.waiting.filter(|_| !client.queue.is_empty())?.op.key();
         let replicas = world.slot(keeper)?.disk.view.replicas(key);
-        let unreachable = *replicas.iter().find(|it| !talk(world, keeper, **it))?;
+        let unreachable = *replicas.iter().find(|it| !can_talk(world, keeper, **it))?;
         Some(say!(
             lang,
             "The client has no answer for {key}, whose node S{unreachable} is out of reach, and its further requests wait behind that one.",
@@ -105,7 +106,7 @@ fn blocked_change(world: &World<Ch>, lang: Lang) -> Option<String> {
     let keeper = &world.slot(config.keeper())?.disk;
     keeper.pending.as_ref()?.view.members.nodes.iter().find_map(|id| {
         let Node::Storage(storage) = world.node(*id)? else { return None };
-        let is_beyond_reach = |key: &&Key| !keeper.view.replicas(**key).iter().any(|it| talk(world, *id, *it));
+        let is_beyond_reach = |key: &&Key| !keeper.view.replicas(**key).iter().any(|it| can_talk(world, *id, *it));
         let key = *storage.fetch.as_ref()?.missing.iter().find(is_beyond_reach)?;
         let owner = keeper.view.owner(key)?;
         let what = if has(world, owner, key) { lang.pick("has", "存有") } else { lang.pick("owns", "负责") };

@@ -7,7 +7,8 @@
 use super::{Ch, HashingLesson as This};
 use crate::protocol::{Key, Variant, View};
 use engine::i18n::{Lang, say};
-use engine::sim::{NodeId, Power, World};
+use engine::sim::{NodeId, World};
+use kit::can_talk;
 use kit::session::{Outlook, Picture};
 
 /// Whether a key is on a node's disk.
@@ -22,18 +23,12 @@ pub fn stored(world: &World<Ch>) -> Vec<Key> {
     config.key_ids().filter(is_stored).collect()
 }
 
-/// Whether both nodes run, and hear each other.
-pub fn talk(world: &World<Ch>, a: NodeId, b: NodeId) -> bool {
-    let runs = |id: NodeId| matches!(world.slots()[id.index()].power, Power::Up);
-    runs(a) && runs(b) && kit::can_talk(world, a, b)
-}
-
 /// The routers that reach a client and a storage node, each with the latest ring that it knows or can learn.
 fn routes(world: &World<Ch>) -> Vec<(NodeId, &View)> {
     let (config, mut routes) = (world.protocol(), Vec::new());
     let view = |id: NodeId| &world.slots()[id.index()].disk.view;
     for router in config.router_ids() {
-        let talks = |id: &NodeId| talk(world, router, *id);
+        let talks = |id: &NodeId| can_talk(world, router, *id);
         let learns_from_storage = router != config.keeper() && !config.is_stale(router) && view(router).epoch() > 0;
         let reachable_rings = config.storage_ids().filter(talks).map(view);
         let latest = reachable_rings.max_by_key(|ring| ring.epoch());
@@ -75,13 +70,15 @@ pub fn outlook(world: &World<Ch>, lang: Lang) -> Outlook {
     // Whether some router can send this replica a request for the key, using a ring for which `is_fit` holds.
     let serves = |id: NodeId, key: Key, is_fit: &dyn Fn(&View) -> bool| {
         routes.iter().any(|(router, ring)| {
-            ring.replicas(key).contains(&id) && talk(world, *router, id) && admits(world, id, ring) && is_fit(ring)
+            ring.replicas(key).contains(&id) && can_talk(world, *router, id) && admits(world, id, ring) && is_fit(ring)
         })
     };
     let readable_copies =
         |key: &Key| config.storage_ids().filter(|id| serves(*id, *key, &|_| has(world, *id, *key))).count();
     let can_write = |id, key| {
-        serves(id, key, &|ring| ring.replicas(key).iter().all(|to| talk(world, id, *to) && admits(world, *to, ring)))
+        serves(id, key, &|ring| {
+            ring.replicas(key).iter().all(|to| can_talk(world, id, *to) && admits(world, *to, ring))
+        })
     };
     let blocked = config.key_ids().filter(|key| !config.storage_ids().any(|id| can_write(id, *key))).count();
     let (readable, all) = (stored.iter().filter(|key| readable_copies(key) > 0).count(), stored.len());
@@ -110,7 +107,7 @@ pub fn outlook(world: &World<Ch>, lang: Lang) -> Outlook {
             config.keys
         );
     }
-    if !config.storage_ids().any(|id| talk(world, config.keeper(), id)) {
+    if !config.storage_ids().any(|id| can_talk(world, config.keeper(), id)) {
         words += lang.pick(" Without R1, the ring cannot change.", "没有 R1，环无法改变。");
     } else if routes.len() < config.routers.into() {
         words += &say!(lang, " Only {} can pass requests on.", "只有 {} 能转发请求。", This::name(world, routes[0].0));

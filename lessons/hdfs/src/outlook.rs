@@ -73,13 +73,6 @@ pub fn outlook(world: &Cluster, lang: Lang) -> Outlook {
             "客户端能访问到每个文件的至少 {count} 个有效副本。"
         ),
     };
-    let is_cut_off_client = |id: &NodeId| *id > nn && is_awake(world, *id) && !can_talk(world, *id, nn);
-    if is_usable_by_client(nn)
-        && let Some(id) = world.ids().find(is_cut_off_client)
-    {
-        sentence +=
-            &say!(lang, " That leaves out C{}, which cannot reach NN.", "C{} 除外，它联系不上 NN。", id.0 - nn.0);
-    }
     let (reached, all) = (healthy.only(&|id| can_talk(world, id, nn)).size(), all.size());
     sentence += &say!(
         lang,

@@ -9,6 +9,7 @@ use crate::protocol::{Locks, Mode, Worker};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
+use kit::session::playground::Played;
 use kit::{can_deliver, can_talk, is_awake};
 
 /// A lease allows for clocks whose rates differ by this much.
@@ -20,28 +21,25 @@ fn reachable_servers(world: &World<Locks>, id: NodeId) -> usize {
     servers.filter(|server| can_talk(world, id, *server)).count()
 }
 
+/// A worker that holds the lock without hearing of it renews its lease with every repeated request.
+pub fn obstacle(played: &Played<Locks>, lang: Lang) -> Option<String> {
+    let (world, holder) = (played.world, book(played.world).entries.first()?.owner.worker);
+    let is_deaf = can_deliver(world, holder, Locks::SERVICE) && !can_deliver(world, Locks::SERVICE, holder);
+    let who = name(world, holder);
+    is_deaf.then(|| say!(lang, "{who} holds the lock, but misses its grants.", "{who} 持有锁，却收不到授予。"))
+}
+
 /// Two sentences: the most serious threat to the lock, if any, and how many workers can finish a job.
 pub fn outlook(world: &World<Locks>, lang: Lang) -> Outlook {
     let (locks, is_redlock) = (world.protocol(), world.protocol().mode == Mode::Redlock);
     let can_work =
         |id: &NodeId| reachable_servers(world, *id) >= locks.majority() && can_talk(world, *id, locks.storage());
     let able = locks.worker_ids().filter(can_work).count();
-    // Such a worker renews its lease with every repeated request.
-    let misses_grants =
-        |id: &NodeId| locks.server_ids().any(|it| can_deliver(world, *id, it) && !can_deliver(world, it, *id));
-    let blocker = locks.worker_ids().find(misses_grants);
-    let outlook =
-        |node, sentence| Outlook::new(node, sentence).promising_if(able > 0 && blocker.is_none()).denying_if(able == 0);
-    let jobs = match (able, blocker) {
+    let outlook = |node, sentence| Outlook::new(node, sentence).promising_if(able > 0).denying_if(able == 0);
+    let jobs = match able {
         _ if !is_awake(world, locks.storage()) => say!(lang, "No job can finish without S.", "没有 S，作业无法完成。"),
-        (0, _) => say!(lang, "No new job can finish.", "新的作业无法完成。"),
-        (_, Some(id)) => say!(
-            lang,
-            "{} can ask for the lock but misses grants, so it can keep others waiting.",
-            "{} 能请求锁却收不到授予，因此可能让别人一直等待。",
-            name(world, id)
-        ),
-        (able, None) => {
+        0 => say!(lang, "No new job can finish.", "新的作业无法完成。"),
+        able => {
             let all = locks.workers;
             say!(lang, "{able} of {all} workers can finish a new job.", "{all} 个工作节点中有 {able} 个能完成新作业。")
         }

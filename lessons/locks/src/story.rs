@@ -40,7 +40,8 @@ impl Teaching for This {
     fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
         Some(
             TrialRequest::<Self::P>::new(("job", "作业"), |it| *it == Request::Work)
-                .answered_with(|it| *it == Reply::Added),
+                .answered_with(|it| *it == Reply::Added)
+                .explained_by(outlook::obstacle),
         )
     }
     fn outlook(world: &World<Locks>, lang: Lang) -> Option<Outlook> {

@@ -3,7 +3,7 @@
 //! `Mode::Single` chooses one value; `Mode::Multi` has a leader and chooses a sequence of commands. `can_deliver` tests
 //! a link in one direction, and `can_talk` in both.
 
-use crate::protocol::{FIRST_INSTANCE, Message, Mode, Paxos, Roles, Variant, Vote};
+use crate::protocol::{Mode, Paxos, Roles, Variant};
 use crate::story::{chosen, leads};
 use crate::view::{name, names, value_words};
 use engine::i18n::{Lang, say};
@@ -71,11 +71,6 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     let with_quorum: Vec<NodeId> = paxos.proposers().filter(|id| reach(*id) >= need).collect();
     let who = names(paxos, &with_quorum, lang);
     let mut sentence = match (with_quorum.iter().map(|id| reach(*id)).min(), paxos.mode) {
-        (Some(least), Mode::Single) if least == all => say!(
-            lang,
-            "A ballot needs {need} of {all} acceptors. {who} can reach them all.",
-            "一轮提案需要 {all} 个接受者中的 {need} 个。{who} 能联系上全部接受者。"
-        ),
         (Some(least), Mode::Single) => say!(
             lang,
             "A ballot needs {need} of {all} acceptors. {who} can reach at least {least}, enough to complete one.",
@@ -118,50 +113,20 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
             ),
         };
     }
-    // A proposer that learns a chosen value answers without a ballot.
-    let may_know_value = paxos.mode == Mode::Single
-        && paxos.machine_ids().any(|id| leads(world, id) || !world.slots()[id.index()].disk.votes.is_empty());
     let choice = choice_without_proposer(world, lang).unwrap_or_default();
     Outlook::new(None, choice.clone() + &sentence)
         .resting_on(choice.trim_end().to_owned())
         .promising_if(!with_quorum.is_empty())
-        .denying_if(with_quorum.is_empty() && promises == votes && !may_know_value)
+        .denying_if(with_quorum.is_empty() && promises == votes && paxos.mode == Mode::Multi)
 }
 
-/// With a single value and a stopped proposer, says that a value is chosen, or can still be chosen by the accept
-/// requests in flight. `None` if neither holds.
+/// With a single value and a stopped proposer, says that a value is chosen all the same.
 fn choice_without_proposer(world: &World<Paxos>, lang: Lang) -> Option<String> {
     let paxos = world.protocol();
-    if paxos.mode == Mode::Multi || paxos.proposers().all(|id| is_awake(world, id)) {
-        return None;
-    }
-    if let Some(vote) = chosen(world) {
-        let value = value_words(vote.decree, lang);
-        return Some(say!(lang, "The acceptors have already chosen {value}. ", "接受者已经选定了{value}。"));
-    }
-    let accepts_in_flight = || {
-        world.in_flight().values().filter_map(|flight| match *flight.payload {
-            Message::Accept { ballot, decree, .. } => Some((flight.from, flight.to, Vote { ballot, decree })),
-            _ => None,
-        })
-    };
-    let (from, _, vote) = accepts_in_flight().find(|(from, ..)| !is_awake(world, *from))?;
-    let has_voted_or_will = |id| {
-        world.slot(id).is_some_and(|slot| {
-            let is_willing = is_awake(world, id) && slot.disk.promised <= vote.ballot;
-            let is_asked =
-                world.network().cut(from, id).is_none() && accepts_in_flight().any(|it| it == (from, id, vote));
-            slot.disk.votes.get(&FIRST_INSTANCE) == Some(&vote) || is_willing && is_asked
-        })
-    };
-    let (who, value) = (name(paxos, from), value_words(vote.decree, lang));
-    (count_acceptors(paxos, &has_voted_or_will) >= votes_needed(paxos)).then(|| {
-        say!(
-            lang,
-            "{who} has already sent {value}, so it can be chosen without {who}. ",
-            "{who} 已发出{value}，没有 {who} 它也能被选定。"
-        )
-    })
+    let vote =
+        chosen(world).filter(|_| paxos.mode == Mode::Single && paxos.proposers().any(|id| !is_awake(world, id)))?;
+    let value = value_words(vote.decree, lang);
+    Some(say!(lang, "The acceptors have already chosen {value}. ", "接受者已经选定了{value}。"))
 }
 
 /// Which phases the running acceptors on one side of a partition suffice for.

@@ -7,7 +7,7 @@
 //! server outside the view.
 
 use crate::PrimaryBackupLesson as This;
-use crate::protocol::{Book, Mode, Store, Variant, View, Wait};
+use crate::protocol::{Book, Mode, Store, View};
 use crate::store::{book, disk, serving};
 use crate::view::listed;
 use crate::words::first_role;
@@ -47,15 +47,8 @@ fn writes(world: &World<Store>, book: &Book, first: NodeId, lang: Lang) -> Outlo
     } else if has_old_view() && !can_deliver(world, server.keeper(), first) {
         say!(lang, "cannot get view {number} from the view service", "无法从视图服务得到视图 {number}")
     } else if let Some((from, to)) = blocked_hop(world, book) {
-        let answers_early = server.wait != Wait::All
-            || server.variants.has(Variant::AckEarly)
-            || server.variants.has(Variant::MajorityEnough);
-        // A chain's tail answers the client directly, so writes go on even if acknowledgements cannot travel back.
-        let is_stuck = !answers_early && (!is_chain || !can_deliver(world, from, to));
         let to = This::name(world, to);
-        let end = if is_stuck { lang.pick(", so they have to wait", "，写入只能等待") } else { "" };
-        let sentence =
-            say!(lang, "S{from} cannot get writes confirmed by {to}{end}.", "S{from} 得不到 {to} 对写入的确认{end}。");
+        let sentence = say!(lang, "S{from} cannot get writes confirmed by {to}.", "S{from} 得不到 {to} 对写入的确认。");
         return Outlook::new(Some(first), sentence);
     } else if !world.protocol().client_ids().any(is_served) {
         say!(lang, "reaches no running client", "联系不上任何运行中的客户端")

@@ -48,7 +48,7 @@ pub fn has_quorums(world: &World<Quorums>, me: NodeId, is_reachable: &dyn Fn(Nod
 }
 
 /// A warning for each kind of fault that is present, the most important first.
-fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
+fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 5] {
     let (quorums, all) = (world.protocol(), world.protocol().homes);
     let awake_homes = || quorums.home_ids().filter(|id| is_awake(world, *id));
     let homes_reached = |me| quorums.home_ids().filter(|id| can_talk(world, me, *id)).count();
@@ -58,10 +58,6 @@ fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
     let furthest_ahead = awake_homes().max_by_key(offset_us).filter(|id| uses_clocks && is_ahead(id));
     let worst_connected =
         awake_homes().min_by_key(|id| homes_reached(*id)).filter(|id| homes_reached(*id) < all.into());
-    // The first running client that cannot talk with some running home, and that home.
-    let mut clients = quorums.client_ids().filter(|id| is_awake(world, *id));
-    let cut_off_client =
-        clients.find_map(|client| Some((client, awake_homes().find(|id| !can_talk(world, client, *id))?)));
     [
         quorums.client_ids().find(|id| !is_awake(world, *id)).map(|id| {
             say!(lang, " {} is not running, and sends no requests.", "{} 没有在运行，不会发出请求。", name(quorums, id))
@@ -90,14 +86,6 @@ fn warnings(world: &World<Quorums>, lang: Lang) -> [Option<String>; 6] {
             .spare_ids()
             .find(|id| !is_awake(world, *id))
             .map(|id| say!(lang, " Stand-in S{id} is not running.", "替补 S{id} 没有在运行。")),
-        cut_off_client.map(|(client, id)| {
-            match (0..quorums.coordinators()).any(|server| can_talk(world, client, NodeId(server))) {
-                true => say!(lang, " {} cannot talk with S{id}.", "{} 无法与 S{id} 通信。", name(quorums, client)),
-                false => {
-                    say!(lang, " {} cannot talk with any server.", "{} 无法与任何服务器通信。", name(quorums, client))
-                }
-            }
-        }),
     ]
 }
 
@@ -144,12 +132,8 @@ pub fn outlook(world: &World<Quorums>, lang: Lang) -> Outlook {
             sentence += warning;
         }
     }
-    let serves_client = |me: NodeId| {
-        has_quorums(world, me, &|id| can_talk(world, me, id)).contains(&true)
-            && quorums.client_ids().any(|id| can_talk(world, id, me))
-    };
     Outlook::new(None, sentence)
-        .promising_if((0..quorums.coordinators()).map(NodeId).any(serves_client))
+        .promising_if(!readers.is_empty() && !writers.is_empty())
         .denying_if(readers.is_empty() && writers.is_empty())
 }
 

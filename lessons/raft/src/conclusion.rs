@@ -7,13 +7,14 @@
 //! request is identified by its client and its sequence number.
 
 use crate::RaftLesson;
-use crate::outlook::{Reach, best_candidate, best_connected, can_talk, is_open, outlook, runs};
+use crate::outlook::{Reach, best_candidate, best_connected, outlook};
 use crate::protocol::{FIRST_EDITION, Message, Note, Raft, Reply};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, LossReason, NodeId, RecordId, What};
 use kit::session::playground::Played;
 use kit::session::{Aftermath, Conclusion};
+use kit::{can_deliver, can_talk};
 
 /// Picks the first explanation that applies: leaders that come and go, a replaced log entry, a harmless dropped message, an election forced by a
 /// returning server, or an ordinary election. Without a working leader, or if none applies, it falls back on the
@@ -62,8 +63,8 @@ pub fn obstacle(played: &Played<Raft>, lang: Lang) -> Option<String> {
     let (log, voters) = (|id: NodeId| &world.slots()[id.index()].disk.log, raft.server_ids());
     let voters = Vec::from_iter(voters.filter(|id| can_talk(world, candidate, *id)));
     let hears_leader = |id: &NodeId| {
-        let leader = follows(*id).filter(|it| it != id && leads(world, *it) && runs(world, *it))?;
-        is_open(world, leader, *id).then_some((*id, leader))
+        let leader = follows(*id).filter(|it| it != id && leads(world, *it))?;
+        can_deliver(world, leader, *id).then_some((*id, leader))
     };
     let is_ahead = |id: &&NodeId| !log(**id).no_newer_than(log(candidate).last_index(), log(candidate).last_term());
     let (needed, ahead) = (Reach::of(world, candidate).all / 2 + 1, Vec::from_iter(voters.iter().filter(is_ahead)));
@@ -113,26 +114,19 @@ fn explain_election(aftermath: &Aftermath<Raft>, leader: NodeId, Reach { reached
         "一个跟随者的计时器超时，引发了选举；现在 S{leader} 是领导者，能联系到 {all} 台中的 {reached} 台。"
     );
     let term = |id: NodeId| world.slots()[id.index()].disk.current_term;
-    match raft.server_ids().find(|id| leads(world, *id) && term(*id) < term(leader)) {
-        Some(old) => sentence + &say!(lang, "S{old} has not heard of the new term.", "S{old} 还不知道新的任期。"),
-        None => match deposed(aftermath, term(leader)) {
-            Some(old) => say!(
-                lang,
-                "S{old} stepped down on hearing of a newer term, in which a majority elected S{leader}. S{leader} reaches {reached} of {all} servers.",
-                "S{old} 得知有了更新的任期，于是退位；多数派在这个任期选出了 S{leader}。S{leader} 能联系到 {all} 台中的 {reached} 台。"
-            ),
-            None => {
-                sentence
-                    + &explain_repeated_request(aftermath, leader, lang).unwrap_or_else(|| {
-                        say!(
-                            lang,
-                            "A majority of {majority} is enough to elect it and to commit.",
-                            "当选和提交都只需 {majority} 台。"
-                        )
-                    })
-            }
-        },
+    if let Some(old) = raft.server_ids().find(|id| leads(world, *id) && term(*id) < term(leader)) {
+        return sentence + &say!(lang, "S{old} has not heard of the new term.", "S{old} 还不知道新的任期。");
     }
+    if let Some(old) = deposed(aftermath, term(leader)) {
+        return say!(
+            lang,
+            "S{old} stepped down on hearing of a newer term, in which a majority elected S{leader}. S{leader} reaches {reached} of {all} servers.",
+            "S{old} 得知有了更新的任期，于是退位；多数派在这个任期选出了 S{leader}。S{leader} 能联系到 {all} 台中的 {reached} 台。"
+        );
+    }
+    let usual =
+        say!(lang, "A majority of {majority} is enough to elect it and to commit.", "当选和提交都只需 {majority} 台。");
+    sentence + &explain_repeated_request(aftermath, leader, lang).unwrap_or(usual)
 }
 
 /// The number in a client's name, counted from one. The clients' ids follow those of the servers.
@@ -318,11 +312,7 @@ fn explain_dropped_message(
                 )
             }
             None if !can_talk(aftermath.world, leader, to) => return None,
-            None => say!(
-                lang,
-                "S{to} waits for the next heartbeat. It calls an election only if it times out first.",
-                "S{to} 在等下一次心跳。只有先超时，它才会发起选举。"
-            ),
+            None => say!(lang, "S{to} waits for the next heartbeat.", "S{to} 在等下一次心跳。"),
         },
         Message::AppendEntries(_) | Message::AppendEntriesReply(_) if from == leader || to == leader => say!(
             lang,

@@ -5,8 +5,9 @@ use crate::protocol::Raft;
 use crate::setup::LEADER_ROLE;
 use crate::story::leads;
 use engine::i18n::{Lang, say};
-use engine::sim::{NodeId, Power, World};
+use engine::sim::{NodeId, World};
 use kit::session::{Outlook, Picture};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// How many members of the cluster a server can reach. Its own log says who the members are.
 #[derive(Copy, Clone)]
@@ -32,29 +33,10 @@ impl Reach {
     }
 }
 
-/// A loss rate of 100 %, in parts per million.
-const TOTAL_LOSS_PPM: u32 = 1_000_000;
-
-/// `Power::Off` counts too: such a node has not crashed, but has yet to boot.
-pub fn runs(world: &World<Raft>, id: NodeId) -> bool {
-    world.slot(id).is_some_and(|slot| matches!(slot.power, Power::Up | Power::Off))
-}
-
-/// Whether `other` runs, and messages pass both ways between it and `id`. Unlike [`kit::count_reachable`], this counts no paused
-/// node, and no link that loses every message.
-pub fn can_talk(world: &World<Raft>, id: NodeId, other: NodeId) -> bool {
-    runs(world, other) && is_open(world, id, other) && is_open(world, other, id)
-}
-
-pub fn is_open(world: &World<Raft>, from: NodeId, to: NodeId) -> bool {
-    let network = world.network();
-    network.cut(from, to).is_none() && network.settings(from, to).loss_ppm < TOTAL_LOSS_PPM
-}
-
 /// The best connected of the running, eligible servers. Reaching a majority counts first, then being the current
 /// leader, then the number of members reached.
 pub fn best_connected(world: &World<Raft>, is_eligible: &dyn Fn(NodeId) -> bool) -> Option<(NodeId, Reach)> {
-    let servers = world.protocol().server_ids().filter(|id| runs(world, *id) && is_eligible(*id));
+    let servers = world.protocol().server_ids().filter(|id| is_awake(world, *id) && is_eligible(*id));
     let reaches = servers.map(|id| (id, Reach::of(world, id)));
     reaches.max_by_key(|(id, reach)| (reach.is_majority(), world.player(LEADER_ROLE) == Some(*id), reach.reached))
 }
@@ -72,7 +54,7 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
     let mut facts = String::new();
     if let Some((id, reach)) = leader {
         let (name, count) = (RaftLesson::name(world, id), count(reach));
-        let is_one_way = |other| runs(world, other) && is_open(world, id, other) != is_open(world, other, id);
+        let is_one_way = |other| can_deliver(world, id, other) != can_deliver(world, other, id);
         let both_ways = if raft.server_ids().any(is_one_way) { lang.pick(" in both directions", "双向") } else { "" };
         let end = match (reach.is_majority(), raft.client_ids().any(|client| can_talk(world, id, client))) {
             (true, true) => lang.pick("so writes can commit", "写入可以提交"),
@@ -130,7 +112,7 @@ pub fn best_candidate(world: &World<Raft>) -> Option<(NodeId, Reach)> {
 pub fn side(world: &World<Raft>, nodes: &[NodeId], lang: Lang) -> Option<String> {
     let servers = nodes.iter().filter(|id| world.protocol().is_server(**id));
     let reference_server = *servers.max_by_key(|id| leads(world, **id))?;
-    let reach = Reach::among(world, reference_server, &|id| nodes.contains(&id) && runs(world, id));
+    let reach = Reach::among(world, reference_server, &|id| nodes.contains(&id) && is_awake(world, id));
     let Reach { reached, all } = reach;
     Some(match reach.is_majority() {
         true => say!(lang, "{reached} of {all}: a majority", "{reached}/{all} 台：过半"),

@@ -23,8 +23,8 @@ pub fn is_client_served(world: &Plant, record: &Record<Redundancy>) -> bool {
     matches!(record.what, What::Delivered { to, .. } if matches!(world.node(to), Some(Node::Client(Some(true)))))
 }
 
-/// Says whether the front end, F, gets enough results. Then adds any client that is cut off and, if modules wear
-/// out, any module that cannot reach the repair workshop.
+/// Says whether the front end, F, gets enough results. Then adds whether a client reaches it and, if modules
+/// wear out, any module that cannot reach the repair workshop.
 pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
     let (plant, front) = (world.protocol(), world.protocol().front());
     let (useful, all, needed) = (count(world, is_useful), plant.modules, plant.needed);
@@ -52,14 +52,9 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
             }
         ),
     };
-    match plant.clients().map(|id| can_talk(world, id, front)) {
-        [true, true] => {}
-        [false, false] => sentence += lang.pick(" No client can get an answer.", "客户端都得不到答复。"),
-        [is_c1_connected, _] => {
-            let cut_off: u8 = if is_c1_connected { 2 } else { 1 };
-            sentence += &say!(lang, " C{} cannot get an answer.", "C{} 得不到答复。", cut_off);
-        }
-    }
+    let has_client = plant.clients().into_iter().any(|id| can_talk(world, id, front));
+    sentence +=
+        if has_client { "" } else { lang.pick(" No client can get an answer.", "客户端都得不到答复。") };
     if plant.wear.is_some()
         && let Some(id) = plant.module_ids().find(|id| is_awake(world, *id) && !can_talk(world, *id, plant.workshop()))
     {
@@ -68,17 +63,10 @@ pub fn outlook(world: &Plant, lang: Lang) -> Outlook {
             false => say!(lang, " No module can be repaired.", "模块都无法得到维修。"),
         };
     }
-    // Modules that wear out need their repairs.
-    let is_maintained = |id: &NodeId| can_talk(world, *id, front) && can_talk(world, *id, plant.workshop());
-    let can_last = plant.wear.is_none() || plant.module_ids().filter(is_maintained).count() >= needed.into();
-    let has_client = plant.clients().into_iter().any(|id| can_talk(world, id, front));
-    let has_enough = match plant.is_standby {
-        true => {
-            count(world, is_active) == 1 && plant.module_ids().any(|id| is_active(world, id) && is_useful(world, id))
-        }
-        false => useful >= needed,
-    };
-    Outlook::new(Some(front), sentence).promising_if(has_client && has_enough && can_last).denying_if(!has_client)
+    Outlook::new(Some(front), sentence.clone())
+        .resting_on(sentence)
+        .promising_if(has_client && useful >= needed)
+        .denying_if(!has_client)
 }
 
 /// Says who is active, how many spares could take over, and who misses the heartbeats.

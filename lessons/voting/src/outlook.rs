@@ -11,25 +11,12 @@ use crate::protocol::byzantine::Byzantine;
 use crate::protocol::majority::{self, Majority, lies::SPLIT};
 use crate::protocol::quorum::{self, Quorum};
 use engine::i18n::{Lang, say};
-use engine::sim::{NodeId, Power};
+use engine::sim::NodeId;
 use kit::session::{Outlook, Picture};
+use kit::{can_deliver, can_talk, is_awake};
 
 /// A fault that is certain, in parts per million.
 const ALWAYS: u32 = 1_000_000;
-
-/// Whether a node is neither down nor paused. `Off` means that it has yet to boot at the start of the run.
-fn runs(world: &World, id: NodeId) -> bool {
-    let power = world.slot(id).map(|slot| &slot.power);
-    matches!(power, Some(Power::Up | Power::Off))
-}
-
-fn reaches(world: &World, from: NodeId, to: NodeId) -> bool {
-    let network = world.network();
-    runs(world, from)
-        && runs(world, to)
-        && network.cut(from, to).is_none()
-        && network.settings(from, to).loss_ppm < ALWAYS
-}
 
 pub fn outlook(world: &World, lang: Lang) -> Outlook {
     match world.protocol() {
@@ -49,7 +36,7 @@ pub fn needed(protocol: &Majority) -> usize {
 
 fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> Outlook {
     let (client, need) = (protocol.client_id(), needed(protocol));
-    if !runs(world, client) {
+    if !is_awake(world, client) {
         let sentence =
             say!(lang, "The client is not running, so it cannot get a result.", "客户端没有运行，无法得到结果。");
         return Outlook::new(Some(client), sentence).denying_if(true);
@@ -57,13 +44,14 @@ fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> Outlook {
     // The most right answers that any working voter can get, and how many voters can get enough.
     let (mut most, mut voters) = (None, 0);
     for voter in protocol.voter_ids() {
-        if reaches(world, voter, client) && !lies(world, voter) && protocol.voter_fault_ppm < ALWAYS {
+        if can_deliver(world, voter, client) && !lies(world, voter) && protocol.voter_fault_ppm < ALWAYS {
             // Under the lie `SPLIT`, a module still gives the first voter the right answer.
             let is_honest = |id| {
                 let is_first_voter = voter.0 == protocol.modules;
                 !lies(world, id) || (is_first_voter && world.slot(id).is_some_and(|slot| slot.lie == SPLIT))
             };
-            let answers = |id: &NodeId| reaches(world, client, *id) && reaches(world, *id, voter) && is_honest(*id);
+            let answers =
+                |id: &NodeId| can_deliver(world, client, *id) && can_deliver(world, *id, voter) && is_honest(*id);
             let right = protocol.module_ids().filter(|id| protocol.module_fault_ppm < ALWAYS && answers(id)).count();
             most = most.max(Some(right));
             voters += u16::from(right >= need);
@@ -112,20 +100,13 @@ fn access(protocol: &Quorum, votes: u16) -> Access {
 
 /// Describes the client that can get the fewest votes, and the one that can get the most if they differ.
 fn quorum_outlook(protocol: &Quorum, world: &World, lang: Lang) -> Outlook {
-    let talk = |a, b| reaches(world, a, b) && reaches(world, b, a);
     // A copy gives no vote while it cannot learn the outcome of the update that locks it.
-    let is_stuck = |id| {
-        disk(world, id).and_then(|disk| disk.intention).is_some_and(|update| {
-            let is_message_coming =
-                world.in_flight().values().any(|flight| (flight.from, flight.to) == (update.client, id));
-            runs(world, id)
-                && !talk(update.client, id)
-                && !is_message_coming
-                && !protocol.variants.has(quorum::Variant::DoubtAbandons)
-        })
-    };
-    let available_copies = |client| protocol.representative_ids().filter(move |id| talk(client, *id) && !is_stuck(*id));
-    let votes = |client| runs(world, client).then(|| protocol.votes_of(available_copies(client)));
+    let locker = |id| Some(disk(world, id)?.intention?.client).filter(|_| is_awake(world, id));
+    let waits = !protocol.variants.has(quorum::Variant::DoubtAbandons);
+    let is_stuck = |id| waits && locker(id).is_some_and(|client| !can_talk(world, client, id));
+    let available_copies =
+        |client| protocol.representative_ids().filter(move |id| can_talk(world, client, *id) && !is_stuck(*id));
+    let votes = |client| is_awake(world, client).then(|| protocol.votes_of(available_copies(client)));
     let first_client = NodeId(protocol.representatives());
     // Pairs of (votes, client). A client that does not run has `None`, which orders below any number of votes.
     let (mut worst, mut best) = ((votes(first_client), first_client), (None, first_client));
@@ -173,8 +154,10 @@ fn faults_tolerated(protocol: &Byzantine) -> u16 {
 
 fn byzantine_outlook(protocol: &Byzantine, world: &World, lang: Lang) -> Outlook {
     // As in the verdict, a message that cannot arrive counts against its sender.
-    let is_unheard = |id| protocol.general_ids().any(|to| to != id && runs(world, to) && !reaches(world, id, to));
-    let faulty = protocol.general_ids().filter(|id| !runs(world, *id) || lies(world, *id) || is_unheard(*id)).count();
+    let is_unheard =
+        |id| protocol.general_ids().any(|to| to != id && is_awake(world, to) && !can_deliver(world, id, to));
+    let faulty =
+        protocol.general_ids().filter(|id| !is_awake(world, *id) || lies(world, *id) || is_unheard(*id)).count();
     let (all, most) = (protocol.generals, faults_tolerated(protocol));
     let verdict = match faulty <= most.into() {
         true => lang.pick("can agree", "可以达成一致"),
@@ -190,7 +173,8 @@ fn byzantine_outlook(protocol: &Byzantine, world: &World, lang: Lang) -> Outlook
 
 /// The verdict on the nodes that run on one side of a partition; `None` if no server runs there.
 pub fn side(world: &World, nodes: &[NodeId], lang: Lang) -> Option<String> {
-    let servers_here = || nodes.iter().copied().filter(|id| runs(world, *id) && VotingLesson::is_server(world, *id));
+    let servers_here =
+        || nodes.iter().copied().filter(|id| is_awake(world, *id) && VotingLesson::is_server(world, *id));
     servers_here().next()?;
     let (enough, too_few) = (lang.pick("enough", "足够"), lang.pick("too few", "不够"));
     let (count, all, unit, verdict) = match world.protocol() {

@@ -51,10 +51,18 @@ impl Trials {
     pub fn outlook(&self, run: &AnyRun, lang: Lang) -> Option<Outlook> {
         let mut outlook = run.state.world.outlook(lang)?;
         if !self.bears_out(run, outlook.progress) {
-            let refutation = self.evidence.as_ref().filter(|_| outlook.progress == Progress::Denied).map(|it| {
-                let noun = it.noun.get(lang);
-                say!(lang, "A new {noun} can still succeed.", "新的{noun}仍然可能成功。")
-            });
+            let refutation =
+                self.evidence.as_ref().and_then(|it| match (outlook.progress, it.best(), it.noun.get(lang)) {
+                    (Progress::Denied, _, noun) => {
+                        Some(say!(lang, "A new {noun} can still succeed.", "新的{noun}仍然可能成功。"))
+                    }
+                    (_, None, noun) => Some(say!(
+                        lang,
+                        "No running client can send a new {noun}.",
+                        "没有运行中的客户端能发起新的{noun}。"
+                    )),
+                    _ => None,
+                });
             let sentence = joined(core::mem::take(&mut outlook.facts), refutation, lang);
             outlook = Outlook { progress: Progress::Unstated, sentence, ..outlook };
         }
