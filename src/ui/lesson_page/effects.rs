@@ -119,6 +119,7 @@ impl BrowserEffects {
             }
             Focus::AwayFromSuggestion if !is_on_page("[data-role=suggestion]:focus") => {}
             Focus::NextSuggestion | Focus::AwayFromSuggestion => self.focus = Some(SUGGESTION),
+            Focus::Outcome => self.focus = Some("[data-role=shown-side]"),
             Focus::AwayFromFault if !is_on_page(FAULT_HAS_FOCUS) => {}
             Focus::AwayFromStory if !is_on_page(".aside :focus, .lesson__controls :focus") => {}
             Focus::AwayFromFault | Focus::AwayFromStory => self.focus = Some("[data-role=act], .story__onward"),

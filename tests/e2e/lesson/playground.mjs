@@ -227,6 +227,17 @@ export default {
     assert.equal(await page.locator('.outcome[data-good]').count(), 0);
   },
 
+  async 'one press on an outcome that says "so far" reaches the final one, and the focus stays there'(visits) {
+    const lesson = await open(visits, '#/lesson/raft?play=1');
+    const { page } = lesson;
+    await page.locator('[data-tool=crash]').click();
+    await lesson.thing('node-0').click();
+    await page.locator(SHOWN_SIDE, { hasText: /so far/ }).click();
+    await lesson.skipTo(`${SHOWN_SIDE} ${OUTCOME}`, PRESS_MS_MAX);
+    assert.match(await page.innerText(':focus'), /^Random timeouts\s+S4 takes over/);
+    assert.equal(await page.locator('[data-role=to-outcomes]').count(), 0);
+  },
+
   async 'a clicker steps through the presses and the switch, and back'(visits) {
     const lesson = await open(visits, '#/lesson/retry');
     const { page } = lesson;

@@ -92,8 +92,8 @@ fn are_alike(playground: &PlaygroundView) -> bool {
     playground.outcomes.as_ref().is_none_or(|[one, other]| one.words == other.words)
 }
 
-/// Two buttons. The outcome on the side that is shown leads to its final state, and that of the same acts on the other
-/// side to that side.
+/// The outcome on the side that is shown, which leads to its final state until it has that, and a button with the
+/// outcome of the same acts on the other side.
 fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
     let strings = PlayStrings::of(view.lang);
     let shown = playground.side;
@@ -113,11 +113,15 @@ fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
         fill(strings.no_counterpart, &[&playground.sides[*side], &impossible_acts.join(view.lang.pick("; ", "；"))]);
     html! {
         <>
-            <button type="button" class="outcome outcome--shown" data-role="shown-side" data-place={shown.to_string()} data-good={is_good(shown)}
-                disabled={playground.horizon.is_none()} title={is_open.then_some(strings.to_outcome)} onclick={view.send(Command::GoToOutcome)}>
-                <span>{ side_label(playground, shown, strings) }if is_open { { " " }{ icon(Sign::Next) } }</span>
+            <div class="outcome outcome--shown" tabindex="-1" data-role="shown-side" data-place={shown.to_string()} data-good={is_good(shown)}>
+                <span>{ side_label(playground, shown, strings) }
+                    if is_open {
+                        <button type="button" class="outcome__end" data-role="to-outcomes" title={strings.to_outcome} aria-label={strings.to_outcome}
+                            onclick={view.send(Command::GoToOutcome)}>{ icon(Sign::Next) }</button>
+                    }
+                </span>
                 { text(shown) }
-            </button>
+            </div>
             <button type="button" class="outcome outcome--other" data-role="side" data-place={other.to_string()} data-good={is_good(other)}
                 onclick={view.send(Command::ShowSide(other))}>
                 <span>{ side_label(playground, other, strings) }

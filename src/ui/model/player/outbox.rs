@@ -63,6 +63,8 @@ pub enum Focus {
     TrayButton,
     TrayNetworkRow,
     NextSuggestion,
+    /// A playground's outcome on the side that is shown.
+    Outcome,
     /// The next suggestion, if a suggestion has the focus.
     AwayFromSuggestion,
     /// The tray's button, if a message or a repair button has the focus. An act may remove those.

@@ -128,6 +128,8 @@ pub(super) fn go_to_outcome(player: &mut RunPlayer) {
     if let Some(at) = target.filter(|at| *at > player.snapshot.status.now) {
         player.clock.run_to(Target::Time(at));
     }
+    // The button goes away with "so far".
+    player.outbox.focus(Focus::Outcome);
 }
 
 /// The time of the next planned act, or of the suggestion's end.
