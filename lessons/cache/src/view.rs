@@ -15,6 +15,16 @@ impl Picture for CacheLesson {
     type Memo = ();
     const OBSERVED: &'static [&'static str] = &["price", "价格"];
 
+    fn program_step(world: &World<Self::P>, id: NodeId) -> Option<&'static str> {
+        Some(match app(world, id)?.open.values().next()?.step {
+            Step::Get | Step::Wait => "get",
+            Step::Query => "query",
+            Step::Store => "store",
+            Step::Write => "write",
+            Step::Delete => "delete",
+        })
+    }
+
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let facts_per_plate = 2;
         layouts::two_rows([CACHE, DATABASE], Self::protocol(params).app_ids(), facts_per_plate)

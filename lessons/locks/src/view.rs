@@ -22,6 +22,16 @@ impl Picture for LocksLesson {
     type Memo = ();
     const OBSERVED: &'static [&'static str] = &["role"];
 
+    fn program_step(world: &World<Self::P>, id: NodeId) -> Option<&'static str> {
+        Some(match worker(world, id)?.phase {
+            Phase::Idle => return None,
+            Phase::Asking | Phase::Queued | Phase::BackingOff => "lock",
+            Phase::Looking | Phase::Reading => "read",
+            Phase::Thinking => "check",
+            Phase::Decided | Phase::Writing => "write",
+        })
+    }
+
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         plates::zones(&Self::protocol(params))
     }

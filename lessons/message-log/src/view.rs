@@ -63,6 +63,15 @@ const COLUMNS: &[Column] = &[
 impl Picture for MessageLogLesson {
     type Memo = ();
 
+    fn program_step(world: &World, id: NodeId) -> Option<&'static str> {
+        let Node::Consumer(consumer) = world.node(id)? else { return None };
+        match consumer.steps.first() {
+            Some((_, Message::Commit { .. })) => Some("commit"),
+            Some(_) => Some("apply"),
+            None => (consumer.view.reader == Some(id)).then_some("fetch"),
+        }
+    }
+
     fn zones(params: &Params, _: Lang) -> Vec<Zone> {
         let protocol = Self::protocol(params);
         let positions = match usize::from(protocol.brokers) {

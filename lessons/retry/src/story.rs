@@ -75,7 +75,7 @@ pub(super) fn first_client(world: &World<Retry>) -> Option<&Client> {
 }
 
 /// The requests that the service answered in the last full second, as a share of those that clients make per second.
-pub(super) fn goodput_percent(world: &World<Retry>) -> u64 {
+pub fn goodput_percent(world: &World<Retry>) -> u64 {
     let Some(second) = (world.now().0 / 1_000_000).checked_sub(1) else {
         return 0;
     };

@@ -37,8 +37,7 @@ pub fn tasks() -> Vec<Task<Retry>> {
         task!("storm", settings: [STORM; "variant" = "no-budget"], |world, step, it: Recovery| {
             it.storm_since.is_some() => ("a fault was caused, and all is repaired", "制造过故障，且已全部修复");
             goodput_percent(world) < 50
-                => ("under half of the requests are answered: now {} %", "得到答复的请求不到一半：现在是 {} %",
-                    goodput_percent(world).min(100));
+                => ("under half of the requests of the last full second were answered", "上一个整秒内，得到答复的请求不到一半");
             waits OUTLIVED, since it.storm_since => ("both have been true for", "两者持续成立");
             is_answer(step) => ("after that, the next request ends", "此后的下一个请求结束");
         }),

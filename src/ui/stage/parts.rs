@@ -61,9 +61,9 @@ pub fn links(board: &Board, props: &StageProps) -> Html {
     let wanted = drawn_links(board, props);
     let drawn = wanted.enumerate().map(|(k, (link, (class, svg)))| {
         let pick = Pick::Link(link.a, link.b);
-        let is_open = props.open == Some(pick);
+        let (is_open, is_named) = (props.open == Some(pick), props.named.links.contains(&(link.a, link.b)));
         html! {
-            <g key={tag(pick)} class={classes!(class, is_open.then_some("link--open"))} role="button"
+            <g key={tag(pick)} class={classes!(class, (is_open || is_named).then_some("link--open"))} role="button"
                 tabindex={if k == 0 { "0" } else { "-1" }} aria-haspopup="dialog" aria-expanded={is_open.to_string()}
                 aria-label={words::link(link, (name(link.a), name(link.b)), props.lang)} data-pick={tag(pick)}>
                 { markup(svg) }

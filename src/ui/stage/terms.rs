@@ -79,6 +79,8 @@ impl Part {
 pub struct Named {
     /// These nodes.
     pub nodes: Vec<NodeId>,
+    /// These links, each with its lower node first.
+    pub links: Vec<(NodeId, NodeId)>,
     /// These messages.
     pub messages: Vec<MessageId>,
     /// A detail that is highlighted on every node.

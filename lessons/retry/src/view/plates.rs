@@ -12,6 +12,7 @@ use crate::protocol::{
     BACKUP, Budget, Call, Client, FIRST_CLIENT, Message, Node, OPERATOR, Op, Request, Retry, SERVICE, Stage, Timer,
     Variant,
 };
+use crate::story::goodput_percent;
 use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, Power, Slot, World};
 use kit::scene::{Capsule, Dot, Fact, Form, NodeKind, Pictogram, Piece, Spot, TimerArc, Zone};
@@ -186,12 +187,14 @@ fn load_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact>
     let label = if is_behind { lang.pick("is running", "正在运行") } else { lang.pick("answers", "答复") };
     // The goodput is given in words. It is counted by whole seconds here, so a number would differ from the chart's.
     let second = world.now().0 / 1_000_000;
-    let is_silent = goodput(world) == 0 && measured::each(world).all(|stats| stats.goodput_in(second) == 0);
+    let has_none_yet = measured::each(world).all(|stats| stats.goodput_in(second) == 0);
+    let is_silent = has_none_yet && goodput(world) == 0;
     let answers = match slot.power {
         Power::Paused(_) => Piece::Bad(say!(lang, "none now", "现在没有")),
         _ if is_behind => Piece::Bad(say!(lang, "but far behind", "但积压严重")),
         _ if abandoned > 0 => Piece::Words(say!(lang, "some too late", "有些太迟")),
         _ if is_silent => Piece::Words(say!(lang, "none in time", "没有及时的")),
+        _ if has_none_yet && goodput_percent(world) < 50 => Piece::Words(say!(lang, "few in time", "及时的很少")),
         _ => Piece::Good(say!(lang, "in time", "及时")),
     };
     vec![

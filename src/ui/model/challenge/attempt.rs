@@ -62,17 +62,18 @@ pub(super) fn open(challenge: &Challenge, system: System, opening: &Opening, mod
     run
 }
 
-/// Takes a run back to the step that reached a task's goal. False if none did.
-pub(super) fn stop_at_goal(run: &mut dyn Session, task: &str) -> bool {
-    let Some(step) = goal_step(run, task) else { return false };
+/// Takes a run back to the step that reached a challenge's goal. False if none did.
+pub(super) fn stop_at_goal(run: &mut dyn Session, challenge: &Challenge) -> bool {
+    let Some(step) = goal_step(run, challenge) else { return false };
     run.seek(step);
     let now = run.status().now;
     run.take_back(step, now);
     true
 }
 
-fn goal_step(run: &dyn Session, task: &str) -> Option<u32> {
-    run.tasks().iter().find(|it| it.id == task)?.solved
+fn goal_step(run: &dyn Session, challenge: &Challenge) -> Option<u32> {
+    let solved = run.tasks().iter().find(|it| it.id == challenge.task)?.solved;
+    solved.filter(|step| challenge.is_win.is_none_or(|is_win| is_win(run, *step)))
 }
 
 fn fork(run: &dyn Session) -> Box<dyn Session> {
@@ -155,7 +156,7 @@ impl Attempt {
     }
 
     pub fn is_solved(&self) -> bool {
-        goal_step(self.run(), self.challenge.task).is_some()
+        goal_step(self.run(), self.challenge).is_some()
     }
 
     pub fn can_undo(&self) -> bool {
@@ -225,7 +226,7 @@ impl Attempt {
             let Some(at) = status.next_at.filter(|at| *at <= end && copy.step()) else { return times };
             let events = events::since(&*copy, status.step, picture);
             let stops = events.iter().any(|event| event.kind != Kind::Loss)
-                || !self.is_solved() && goal_step(&*copy, self.challenge.task).is_some()
+                || !self.is_solved() && goal_step(&*copy, self.challenge).is_some()
                 || picture.present_steps(&*copy, self.system) != steps_before;
             if (stops || !events.is_empty()) && times.last() != Some(&at) {
                 times.push(at);
@@ -286,14 +287,15 @@ impl Attempt {
 
     /// If the goal has been reached, stops the run where the harm is seen. Returns the goal's time, and the way on.
     fn finish(&mut self) -> Option<(Micros, Vec<Leg>)> {
-        let goal = stop_at_goal(&mut *self.run, self.challenge.task).then(|| self.run.status())?;
-        let (mut ahead, mut legs) = (self.challenge.evidence.map(|part| (self.clone(), part)), Vec::new());
-        while let Some((copy, part)) = ahead.as_mut().filter(|_| legs.len() < EVIDENCE_LEGS_MAX) {
+        let goal = stop_at_goal(&mut *self.run, self.challenge).then(|| self.run.status())?;
+        let (mut ahead, mut legs) = (self.challenge.evidence.map(|pattern| (self.clone(), pattern)), Vec::new());
+        while let Some((copy, pattern)) = ahead.as_mut().filter(|_| legs.len() < EVIDENCE_LEGS_MAX) {
             let further = copy.legs_to_event();
             let Some(last) = further.last() else { break };
             copy.run.advance(last.until, STEPS_MAX);
             legs.extend(further);
-            if events::find(copy.run(), &events::since(copy.run(), goal.step, &copy.challenge.picture), part).is_some()
+            if events::find(copy.run(), &events::since(copy.run(), goal.step, &copy.challenge.picture), *pattern)
+                .is_some()
             {
                 self.run = fork(copy.run());
                 return Some((goal.now, legs));

@@ -6,7 +6,8 @@ use crate::questions::Told;
 use crate::scene::Capsule;
 use crate::session::{Rank, Session};
 use crate::sim::{Micros, NodeId, RecordId};
-use kit::session::{Playable, RunReader, event_sentence};
+use kit::session::export::note_values;
+use kit::session::{Playable, Returned, RunReader, event_sentence};
 
 /// In rising order of importance.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -68,9 +69,65 @@ pub fn since(run: &dyn Session, step: u32, picture: &Picture) -> Vec<Event> {
     events
 }
 
-/// The last of the events whose English sentence contains `part`.
-pub fn find(run: &dyn Session, events: &[Event], part: &str) -> Option<Event> {
-    events.iter().rfind(|event| event.sentence(run, Lang::En).is_some_and(|it| it.contains(part))).copied()
+/// Recognises an event by the names that exports give it, so that rewording a lesson changes no challenge.
+#[derive(Copy, Clone)]
+pub struct Pattern {
+    what: What,
+    /// The node at which it happens, or the sender of a message. Empty for any.
+    node: &'static str,
+}
+
+#[derive(Copy, Clone)]
+enum What {
+    /// Its name, and a part of its values in JSON.
+    Note(&'static str, &'static str),
+    /// A message with these letters arrives.
+    Arrival(&'static str),
+    /// A request is answered, with this meaning if one is given.
+    Answer(Option<Returned>),
+}
+
+impl Pattern {
+    pub const fn note(name: &'static str) -> Self {
+        Self::note_with(name, "")
+    }
+
+    pub const fn note_with(name: &'static str, values: &'static str) -> Self {
+        Self { what: What::Note(name, values), node: "" }
+    }
+
+    pub const fn arrival(letters: &'static str) -> Self {
+        Self { what: What::Arrival(letters), node: "" }
+    }
+
+    pub const fn answer(meaning: Option<Returned>) -> Self {
+        Self { what: What::Answer(meaning), node: "" }
+    }
+
+    pub const fn of(self, node: &'static str) -> Self {
+        Self { node, ..self }
+    }
+
+    fn matches(self, run: &dyn Session, record: RecordId) -> Option<bool> {
+        let reader = RunReader::of(run)?;
+        let (node, is_same) = match (self.what, reader.content(record, Lang::En)?) {
+            (What::Note(wanted, part), Told::Noted(node, _)) => {
+                let (name, values) = note_values(run, record)?;
+                (node, name == wanted && values.contains(part))
+            }
+            (What::Arrival(letters), Told::Delivered(from, ..)) => (from, reader.letters(record)? == letters),
+            (What::Answer(meaning), Told::Replied(node, Some(_))) => {
+                (node, meaning.is_none() || reader.returned(record) == meaning)
+            }
+            _ => return None,
+        };
+        Some(is_same && (self.node.is_empty() || reader.name(node) == self.node))
+    }
+}
+
+/// The last of the events that fits the pattern.
+pub fn find(run: &dyn Session, events: &[Event], pattern: Pattern) -> Option<Event> {
+    events.iter().rfind(|event| pattern.matches(run, event.record) == Some(true)).copied()
 }
 
 /// The sentences of the last `count` of the most important events.

@@ -18,7 +18,9 @@ mod tests;
 pub mod tools;
 
 use crate::i18n::Lang;
+use crate::session::Session;
 use crate::sim::Micros;
+use events::Pattern;
 use picture::Picture;
 use terms::Term;
 use tools::Tool;
@@ -53,8 +55,10 @@ pub struct Challenge {
     /// A question, and then what to do.
     pub hints: [Words; 2],
     pub near_miss: Option<NearMiss>,
-    /// If the harm is seen only after the task's goal is reached: a part of the English sentence of that event.
-    pub evidence: Option<&'static str>,
+    /// If the harm is seen only after the task's goal is reached: the event that shows it.
+    pub evidence: Option<Pattern>,
+    /// If the task counts runs that the challenge does not: whether a run that solved it at this step is a win.
+    pub is_win: Option<fn(&dyn Session, u32) -> bool>,
     /// What went wrong, in words that are true of every solution.
     pub flaw: Words,
     /// The fix, or why there is none.
@@ -100,8 +104,8 @@ impl Pace {
 /// A likely try that does not count.
 #[derive(Copy, Clone)]
 pub struct NearMiss {
-    /// A part of the English sentence of the event that gives it away.
-    pub event: &'static str,
+    /// The event that gives it away.
+    pub event: Pattern,
     pub why: Words,
 }
 
@@ -115,8 +119,10 @@ pub struct Fix {
     pub results: [Words; 2],
     /// Takes the place of [`Challenge::system`].
     pub system: Words,
-    /// A part of the English sentence of the event in which the fix is seen at work, if there is such an event.
-    pub event: Option<&'static str>,
+    /// The event in which the fix is seen at work, if there is one.
+    pub event: Option<Pattern>,
+    /// What the fix costs, in words that are true of every run.
+    pub price: Words,
     /// For how long a replay goes on after the moment of the harm.
     pub settles_in: Micros,
 }

@@ -53,8 +53,8 @@ pub struct PlateRows {
 /// One of the things that a node does in turn.
 pub struct Step {
     pub name: Words,
-    /// The node is at this step while its role or a value of its state, in English, is one of these.
-    pub states: &'static [&'static str],
+    /// The lesson's name for it: see `kit::session::Picture::program_step`.
+    pub id: &'static str,
 }
 
 impl PlateRows {
@@ -88,12 +88,7 @@ impl PlateRows {
         if let (true, [.., first, second]) = (self.fix_swaps_steps && system == System::Repaired, &mut steps[..]) {
             core::mem::swap(first, second);
         }
-        let (role, plate) = reader.plate(node, Lang::En);
-        let shown = plate.facts.into_iter().flat_map(|fact| fact.value);
-        let mut states =
-            Vec::from_iter(shown.filter_map(|it| if let Piece::Words(words) = it { Some(words) } else { None }));
-        states.extend(reader.own_state(node, Lang::En).rows.into_iter().map(|row| row.value).chain([role]));
-        let present = steps.iter().position(|step| states.iter().any(|state| step.states.contains(&state.as_str())));
+        let present = steps.iter().position(|step| reader.program_step(node) == Some(step.id));
         (steps, present)
     }
 

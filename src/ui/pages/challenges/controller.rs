@@ -52,6 +52,8 @@ pub enum Msg {
     Pick(Pick),
     Make(Offer),
     Cancel,
+    /// A press on buttons that have only just appeared.
+    EarlyPress,
     Forward,
     Wait(Micros),
     Undo,
@@ -80,6 +82,8 @@ pub struct Controller {
     /// The name of their tool. It is empty after a press on the stage.
     pub chosen_tool: String,
     pub hint_count: usize,
+    /// Changes with each early press, so that the buttons begin to wait again.
+    pub is_odd_wait: bool,
     pub warning: Option<Warning>,
     /// False for a solution that came with a link, unless this reader has solved the challenge.
     pub is_own: bool,
@@ -110,6 +114,7 @@ impl Component for Controller {
             choices: Vec::new(),
             chosen_tool: String::new(),
             hint_count: 0,
+            is_odd_wait: false,
             warning,
             staging: Rc::default(),
             nodes: Vec::new(),
@@ -135,6 +140,7 @@ impl Component for Controller {
         let lang = ctx.props().prefs.lang();
         match msg {
             Msg::Frame(frame_ms) => return self.frame(frame_ms, lang),
+            Msg::EarlyPress => self.is_odd_wait = !self.is_odd_wait,
             // A press during the last playback only ends it, since the ending has not been seen yet.
             _ if self.playback.is_some() && self.attempt.is_solved() => self.stop(),
             msg => {
@@ -168,7 +174,7 @@ impl Controller {
         let turns_page = matches!(msg, Msg::Begin(_) | Msg::ReplayOnFix | Msg::LeaveReplay);
         self.focus = turns_page.then_some(HEADING).or(was_choosing.then_some(FORWARD));
         match msg {
-            Msg::Frame(_) | Msg::Cancel => {}
+            Msg::Frame(_) | Msg::EarlyPress | Msg::Cancel => {}
             Msg::Tool(index) => match self.attempt.buttons(lang).swap_remove(index) {
                 button if button.asks_target => self.choose(button.label, button.offers),
                 button => button.offers.first().into_iter().for_each(|offer| self.make(offer)),

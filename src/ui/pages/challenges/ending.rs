@@ -107,6 +107,7 @@ impl Controller {
                 <div class="challenge__sides">{ side(fix.names[0], true) }{ side(fix.names[1], replay.is_broken) }</div>
                 <p>
                     { &account }{ " " }
+                    if !replay.is_broken { <b>{ lang.pick("The price. ", "代价：") }</b>{ in_lang(fix.price, lang) }{ " " } }
                     { announcement(say!(lang, "{name}: {result}. {account}", "{name}：{result}。{account}")) }
                     { button("back", "btn btn--link", lang.pick("Back to the flaw", "回看缺陷").into(), Some(ctx.link().callback(|_| Msg::LeaveReplay))) }
                 </p>
@@ -130,18 +131,17 @@ impl Controller {
         }
     }
 
-    /// The link to a real incident of the lesson: the one with this flaw, or else its first.
+    /// The link to a real incident with this flaw.
     fn incident(&self, lang: Lang) -> Option<Html> {
         let (run, challenge) = (self.attempt.run(), self.attempt.challenge);
-        let variant = run.params().broken_variant(run.param_specs()).map(|it| format!("variant.{}", it.name));
-        let mut own = FAMOUS.iter().chain(MORE_FAMOUS).filter(|it| it.lesson == challenge.lesson);
-        let (incident, kind) = match own.clone().find(|it| Some(it.show) == variant.as_deref()) {
-            Some(same) => (same, lang.pick("This flaw in real life: ", "现实中的这个缺陷：")),
-            None => (own.next()?, lang.pick("An incident from that lesson: ", "那一课里的一起事故：")),
-        };
+        let variant = format!("variant.{}", run.params().broken_variant(run.param_specs())?.name);
+        let incident =
+            FAMOUS.iter().chain(MORE_FAMOUS).find(|it| it.lesson == challenge.lesson && it.show == variant)?;
         // A title begins with the place and the year. The rest needs the lesson's words.
-        let place = incident.title.get(lang).split([':', '：']).next();
-        Some(html! { <li><a href={incident.source.1}>{ kind }{ place }</a></li> })
+        let place = incident.title.get(lang).split([':', '：']).next()?;
+        let words =
+            say!(lang, "This flaw in real life: {place} (another site)", "现实中的这个缺陷：{place}（外部网站）");
+        Some(html! { <li><a href={incident.source.1} target="_blank" rel="noopener">{ words }</a></li> })
     }
 
     fn links(&self, lang: Lang) -> Html {
@@ -152,7 +152,6 @@ impl Controller {
             <ul class="challenge__links">
                 <li><a href={lesson.hash()}>{ say!(lang, "The lesson: {title}", "这一课：{title}") }</a></li>
                 if let Some(link) = link {
-                    <li><a href={LessonRoute { run: Some(link.clone()), ..lesson }.hash()}>{ lang.pick("Show every step", "查看每一步") }</a></li>
                     <li><CopyButton label={lang.pick("Share this run", "分享这次运行")} text={site_url::site() + &challenge_hash(&challenge.id(), Some(&link))} {lang} /></li>
                 }
                 { self.incident(lang) }

@@ -17,6 +17,7 @@ use crate::ui::widgets::dropdown::Dropdown;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::live_region::Live;
 use kit::session::Playable;
+use web_sys::Element;
 use yew::prelude::*;
 
 /// A larger stage magnifies the drawing, so that a laptop and a projector show what a phone shows.
@@ -40,6 +41,11 @@ impl Controller {
         let onkeydown = ctx
             .link()
             .batch_callback(move |it: KeyboardEvent| (has_choices && it.key() == "Escape").then_some(Msg::Cancel));
+        // While its buttons wait, a press reaches their container.
+        let onpointerdown = ctx.link().batch_callback(|it: PointerEvent| {
+            let target = it.target_dyn_into::<Element>();
+            target.filter(|it| it.class_name() == "challenge__buttons").map(|_| Msg::EarlyPress)
+        });
         let (news, is_stuck) = (self.news(prefs.lang()), self.warning == Some(Warning::NothingHappens));
         let style = format!("--stage:{}px", self.attempt.challenge.picture.height_px());
         html! {
@@ -49,7 +55,7 @@ impl Controller {
                     data-role="run" data-step={status.step.to_string()} data-now-us={status.now.0.to_string()}
                     data-playing={self.playback.is_some().to_string()}>
                     <div class="challenge__text" tabindex="-1">{ text }</div>
-                    <div class="challenge__buttons" key={is_over.to_string()}>{ buttons }</div>
+                    <div class="challenge__buttons" key={is_over.to_string()} data-odd={self.is_odd_wait.then_some("")} {onpointerdown}>{ buttons }</div>
                     { self.stage(ctx) }
                     <div class="challenge__news">
                         <p data-asks={is_stuck.then_some("")}>{ &news }</p>
@@ -90,7 +96,7 @@ impl Controller {
         for thing in self.choices.iter().filter_map(|offer| on_stage(&self.nodes, offer.thing?)) {
             match thing {
                 Pick::Node(id) => named.nodes.push(id),
-                Pick::Link(a, b) => named.nodes.extend([a, b]),
+                Pick::Link(a, b) => named.links.push((a.min(b), a.max(b))),
                 Pick::Message(id) => named.messages.push(id),
             }
         }

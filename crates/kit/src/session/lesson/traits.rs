@@ -160,6 +160,12 @@ pub trait Picture: Lesson {
     fn facts(world: &World<Self::P>, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
         Some(Self::ROWS?.facts(world, id, lang, false).shown)
     }
+    /// The name of the step of its program at which a node stands. Unlike its role, it is the same in every language.
+    #[doc(hidden)]
+    fn program_step(world: &World<Self::P>, id: NodeId) -> Option<&'static str> {
+        let _ = (world, id);
+        None
+    }
     /// The sign on a node that has been made to lie.
     fn lying(lang: Lang) -> &'static str {
         lang.pick("lies", "说谎")

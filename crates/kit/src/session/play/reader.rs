@@ -3,7 +3,7 @@
 use crate::board::Plate;
 use crate::scene::{Capsule, Tint};
 use crate::session::api::session::Session;
-use crate::session::lesson::declarations::NodeView;
+use crate::session::lesson::declarations::{NodeView, Returned};
 use crate::session::run::any_run::AnyRun;
 use engine::i18n::Lang;
 use engine::internal::words::Told;
@@ -47,6 +47,21 @@ impl<'a> RunReader<'a> {
         let trace = self.0.trace();
         let capsule = trace.capsule(id, lang).or_else(|| trace.says(id, lang).map(Capsule::new))?;
         Some((capsule, trace.glyph(id)?.tint))
+    }
+
+    /// The letters that stand for that message in every language, such as `V-`.
+    pub fn letters(self, id: RecordId) -> Option<&'static str> {
+        Some(self.0.trace().glyph(id)?.letters)
+    }
+
+    /// What the reply of a record means, if the lesson says.
+    pub fn returned(self, id: RecordId) -> Option<Returned> {
+        self.0.trace().reply(id, Lang::En)?.1
+    }
+
+    /// See [`crate::session::Picture::program_step`].
+    pub fn program_step(self, node: NodeId) -> Option<&'static str> {
+        self.0.state.world.program_step(node)
     }
 
     /// Whether that message is periodic.

@@ -115,6 +115,7 @@ pub(crate) trait WorldView {
     fn glance(&self, id: NodeId, lang: Lang) -> Glance;
     fn kind(&self, id: NodeId, lang: Lang) -> NodeKind;
     fn facts(&self, id: NodeId, lang: Lang) -> Option<Vec<Fact>>;
+    fn program_step(&self, id: NodeId) -> Option<&'static str>;
     fn outcome(&self, card: &str, lang: Lang) -> String;
     fn lying(&self, lang: Lang) -> &'static str;
     fn shows_clocks(&self) -> bool;
@@ -309,6 +310,10 @@ impl<L: Taught> WorldView for Typed<L> {
 
     fn facts(&self, id: NodeId, lang: Lang) -> Option<Vec<Fact>> {
         L::facts(&self.world, id, lang)
+    }
+
+    fn program_step(&self, id: NodeId) -> Option<&'static str> {
+        L::program_step(&self.world, id)
     }
 
     fn lying(&self, lang: Lang) -> &'static str {

@@ -1,10 +1,12 @@
 //! Challenges on counters, databases, load balancers and retries.
 
 use crate::sim::Micros;
+use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
+use kit::session::Returned;
 
 const SERVERS: &str = "S1 S2 S3 S4 S5 S6";
 const MAKE_HEALTHY: (&str, &str) = ("Make {0} healthy", "让 {0} 恢复正常");
@@ -49,7 +51,8 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: None,
-        evidence: Some("hears from another replica"),
+        evidence: Some(Pattern::note("learned")),
+        is_win: None,
         flaw: (
             "Both replicas added before they had heard from each other. Neither total has both additions, so one is lost whichever wins.",
             "两个副本在互通消息之前各自做了加法。哪个总数都不包含两次加法，所以无论谁获胜都会丢掉一次。",
@@ -66,7 +69,11 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "Each replica adds only to its own count. When they compare, they keep the larger of each count, and the total is their sum.",
                 "每个副本只累加自己的那项计数。比对时每项都取较大的那个，总数就是各项之和。",
             ),
-            event: Some("hears from another replica"),
+            event: Some(Pattern::note("learned")),
+            price: (
+                "Each replica stores and sends a count for every replica, instead of one number.",
+                "每个副本要保存和发送的不再是一个数，而是每个副本各一项计数。",
+            ),
             settles_in: Micros::from_s(1),
         }),
     },
@@ -111,13 +118,14 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "refused",
+            event: Pattern::answer(Some(Returned::Failed)),
             why: (
                 "That client saw an earlier withdrawal, and refused its own. Undo, or start again.",
                 "这个客户端看到了之前的取款，于是拒绝了自己这笔。请撤销或重新开始。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "Each client checked the accounts before the other had subtracted. Both checks were true when they were made, and out of date when they were used.",
             "每个客户端都在对方扣钱之前检查了账户。两次检查在当时都没错，可用到的时候已经过时了。",
@@ -134,7 +142,11 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "A client reads the accounts x and y, and withdraws if together they cover the sum. This database locks both until the withdrawal is final.",
                 "客户端先读取账户 x 和 y，两者之和够用才取款。这个数据库会锁住两个账户，直到取款最终完成。",
             ),
-            event: Some("wait for a lock"),
+            event: Some(Pattern::note("blocked")),
+            price: (
+                "Clients wait for each other's locks, and sometimes one has to start again.",
+                "客户端要等待彼此的锁，有时其中一个还得从头再来。",
+            ),
             settles_in: Micros::from_s(3),
         }),
     },
@@ -176,6 +188,7 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         near_miss: None,
         evidence: None,
+        is_win: None,
         flaw: (
             "An error takes less time than real work. So the failing server always looked idle, and drew more requests than the healthy ones.",
             "报错比真正干活快。所以出错的服务器总显得很空闲，得到的请求比正常的服务器还多。",
@@ -192,7 +205,11 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "The balancer sends each request to the server with the fewest unanswered ones. It leaves a server out for a while after several errors in a row.",
                 "均衡器把每个请求交给未答复请求最少的服务器。连续出错几次的服务器会被暂时摘除。",
             ),
-            event: Some("ejects"),
+            event: Some(Pattern::note("ejected")),
+            price: (
+                "While a server is left out, the others carry its load, even if it has recovered.",
+                "一台服务器被摘除期间，即使它已经恢复，它的负载也要由其他服务器承担。",
+            ),
             settles_in: Micros::ZERO,
         }),
     },
@@ -226,6 +243,7 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         near_miss: None,
         evidence: None,
+        is_win: None,
         flaw: (
             "Repeated calls made the queue so long that answers came too late. Each late answer caused more repeats, so the overload fed itself.",
             "重发的调用让队列变得太长，答复都来不及。每个迟到的答复又引来更多重发，过载就这样自己维持了下去。",
@@ -242,7 +260,11 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "Twenty clients repeat calls that take over 250\u{a0}ms. Each has a retry budget, so it can repeat only a small share of them.",
                 "二十个客户端会重发超过 250\u{a0}ms 的调用。每个客户端都有重试预算，所以只能重发一小部分。",
             ),
-            event: Some("has spent its retry budget"),
+            event: Some(Pattern::note_with("stopped-trying", r#""budget""#)),
+            price: (
+                "A client that has spent its budget reports a failure which one more retry might have avoided.",
+                "预算用完的客户端会直接报告失败，尽管再重试一次也许就能成功。",
+            ),
             settles_in: Micros::from_s(1),
         }),
     },

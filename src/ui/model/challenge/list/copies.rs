@@ -1,10 +1,12 @@
 //! Challenges on data that several servers keep.
 
 use crate::sim::Micros;
+use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
+use kit::session::Returned;
 
 const MODULES: &str = "M1 M2 M3";
 
@@ -44,13 +46,14 @@ pub static CHALLENGES: [Challenge; 4] = [
             ("Write, and crash S1 as soon as it has answered. Then go on.", "写入，等 S1 一答复就让它崩溃。然后继续。"),
         ],
         near_miss: Some(NearMiss {
-            event: "S2 stores",
+            event: Pattern::note("appended").of("S2"),
             why: (
-                "The backup has the write now, so it is too late to lose it.",
-                "备节点已经有了这次写入，现在再想弄丢就晚了。",
+                "S2 has stored the write, so it no longer depends on S1.",
+                "S2 已经存下了这次写入，它不再只依赖 S1。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "The primary said “written” while it had the only copy. The server that took over had never heard of the write.",
             "主节点答复“已写入”时，只有它自己存着这次写入。接手的服务器从没听说过它。",
@@ -70,7 +73,8 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "The primary server answers a write only after the backup has it too. If it falls silent, the view service names a new line-up, called a view.",
                 "主节点要等备节点也有了写入才答复。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
             ),
-            event: Some("S2 stores"),
+            event: Some(Pattern::note("appended").of("S2")),
+            price: ("Every write waits for a round trip to the backup.", "每次写入都要多等一次到备份的往返。"),
             settles_in: Micros::from_s(2),
         }),
     },
@@ -110,13 +114,14 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "“read at S2” ends with “–”",
+            event: Pattern::answer(Some(Returned::Value(None))),
             why: (
                 "That read found nothing, but it began before any write was answered.",
                 "这次读取什么也没读到，但它开始时还没有写入得到答复。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "The write waited for one server, and the read was answered from the copy of another. Nothing made the two meet.",
             "写入只等了一台服务器，读取看的是另一台上的那份。没有任何规则保证两者相遇。",
@@ -134,6 +139,10 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "三台服务器各存一份 x。有两台存下，写入才得到答复；读取在两份中取较新的。",
             ),
             event: None,
+            price: (
+                "Reads and writes take longer, and fail while two of the three servers are out of reach.",
+                "读和写都更慢；三台服务器中有两台联系不上时，读写都会失败。",
+            ),
             settles_in: Micros::from_s(1),
         }),
     },
@@ -165,7 +174,7 @@ pub static CHALLENGES: [Challenge; 4] = [
                 ("a number that rises with each write of a key", "一个键每写入一次就增大的编号"),
             ),
         ],
-        goal: ("Two crashes leave a key on no running node", "两次崩溃之后，有个键不在任何运行中的节点上"),
+        goal: ("After two crashes, a stored key cannot be read", "两次崩溃之后，一个已存的键无法读取"),
         conditions: &[],
         hints: [
             ("On how many nodes is each key?", "每个键各在几个节点上？"),
@@ -175,13 +184,14 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "counts it as failed",
+            event: Pattern::note("suspects"),
             why: (
                 "The router has noticed a crash, and now has new copies made.",
                 "路由器已经发现了崩溃，正在补做副本。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "Two of the key's three copies had their place on the same node. So the key could survive one crash, and not two.",
             "这个键的三份副本里，有两份落在同一个节点上。所以它只经得起一次崩溃，经不起两次。",
@@ -202,6 +212,10 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "路由器为每个键（k2、k3、k4）在服务器（叫作节点）上保存三份副本，目的是经得起两个节点崩溃。它把副本放在三个不同的节点上。",
             ),
             event: None,
+            price: (
+                "Placing a key takes a little longer, since some places have to be skipped.",
+                "放置一个键要多花一点时间，因为有些位置必须跳过。",
+            ),
             settles_in: Micros::from_ms(100),
         }),
     },
@@ -240,13 +254,14 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "no majority",
+            event: Pattern::note("no-majority"),
             why: (
                 "The voter found no majority, so it gave no result at all.",
                 "表决器没有找到多数，所以没有给出任何结果。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "The voter counted only the answers that came. With the other two modules silent, one wrong answer was a majority.",
             "表决器只数收到的答案。另外两个模块一沉默，一个错误的答案就成了多数。",
@@ -263,7 +278,11 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "Three computers, called modules, square the same number. The voter gives a result only if two of them agree.",
                 "三台计算机（叫作模块）计算同一个数的平方。只有两个模块一致，表决器才给出结果。",
             ),
-            event: Some("finds no majority"),
+            event: Some(Pattern::note("no-majority")),
+            price: (
+                "With two modules silent, the client gets no result, even if the third is right.",
+                "两个模块沉默时，即使第三个算对了，客户端也得不到结果。",
+            ),
             settles_in: Micros::from_s(1),
         }),
     },

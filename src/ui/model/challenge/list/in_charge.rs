@@ -1,6 +1,7 @@
 //! Challenges on who may decide.
 
 use crate::sim::Micros;
+use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
@@ -87,8 +88,15 @@ pub static CHALLENGES: [Challenge; 5] = [
                 "隔离 S2，等到两台都成为主节点。然后让两个客户端都写入。",
             ),
         ],
-        near_miss: None,
+        near_miss: Some(NearMiss {
+            event: Pattern::note("answered").of("S2"),
+            why: (
+                "It was S2 that answered. The goal needs both servers to answer writes, each without the other.",
+                "答复的是 S2。目标要求两台服务器都答复写入，而且各自都不依靠对方。",
+            ),
+        }),
         evidence: None,
+        is_win: None,
         flaw: (
             "The backup took silence for a crash, and promoted itself. The referee did not know, so there were two primaries, each with a log of its own.",
             "备节点把沉默当成崩溃，自行升为主节点。裁判并不知情，于是有了两个主节点，各记各的日志。",
@@ -108,7 +116,11 @@ pub static CHALLENGES: [Challenge; 5] = [
                 "L is the referee: its “view” names the primary. If L hears only one server, that one goes on alone. This backup takes over only when L says so.",
                 "L 是裁判：它的“视图”规定谁是主节点。如果 L 只听得到一台服务器，就由那台单独工作。这个备节点只在 L 发话时才接手。",
             ),
-            event: Some("View service L announces"),
+            event: Some(Pattern::note("decided")),
+            price: (
+                "While the referee is out of reach, nobody can replace a failed primary.",
+                "联系不上裁判时，谁也不能替换出故障的主服务器。",
+            ),
             settles_in: Micros::from_s(2),
         }),
     },
@@ -140,13 +152,14 @@ pub static CHALLENGES: [Challenge; 5] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "ends with “written”",
+            event: Pattern::answer(None),
             why: (
                 "The write was confirmed, but there were not two leaders at that moment.",
                 "写入得到了确认，但当时并没有两个领导者。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "The old leader had not heard that it was replaced. No server can be sure that it still leads.",
             "原来的领导者不知道自己已被取代。没有哪台服务器能确定自己仍是领导者。",
@@ -182,10 +195,11 @@ pub static CHALLENGES: [Challenge; 5] = [
             ("Cut the link S1–S3, and write at once. Then go on.", "切断 S1–S3 的链路，立刻写入。然后继续。"),
         ],
         near_miss: Some(NearMiss {
-            event: "becomes leader",
+            event: Pattern::note("became-leader"),
             why: ("The new leader has every write that was committed before.", "新的领导者有此前提交的全部写入。"),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "A server that had the write voted for one that lacked it. Followers copy their leader's log, so the write can now be erased.",
             "存有这次写入的服务器，把票投给了缺少它的服务器。跟随者会照抄领导者的日志，所以这次写入现在可能被抹掉。",
@@ -202,7 +216,11 @@ pub static CHALLENGES: [Challenge; 5] = [
                 "A write is committed, or final, once two of three logs have it. A server that hears no leader asks for votes, and gets none from a server whose log is ahead.",
                 "三份日志中有两份记下写入，它就算提交，不能再改。听不到领导者的服务器会请求投票，但日志更新的服务器不会投给它。",
             ),
-            event: Some("refuses to vote"),
+            event: Some(Pattern::note("vote-refused-old-log")),
+            price: (
+                "A server whose log is behind cannot win, so an election can take longer.",
+                "日志落后的服务器无法当选，所以选举可能更久。",
+            ),
             settles_in: Micros::from_ms(20),
         }),
     },
@@ -259,13 +277,14 @@ pub static CHALLENGES: [Challenge; 5] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "adopts value",
+            event: Pattern::note_with("proposed", r#""reported":true"#),
             why: (
                 "A promise told the proposer of the earlier vote, so it adopted that value.",
                 "有个承诺把之前的投票告诉了提议者，所以它沿用了那个值。",
             ),
         }),
-        evidence: Some("is chosen"),
+        evidence: Some(Pattern::note("learned")),
+        is_win: None,
         flaw: (
             "One vote was enough to choose a value. So the other proposer could get two promises without hearing of it.",
             "一票就足以选定一个值。所以另一个提议者可以得到两个承诺，却对这一票毫不知情。",
@@ -282,7 +301,8 @@ pub static CHALLENGES: [Challenge; 5] = [
                 "Before a proposer asks for votes, two acceptors must promise to refuse earlier attempts. If one of them has already voted for a value, the proposer must adopt it. It takes two votes to choose a value.",
                 "提议者请求投票之前，要有两个接受者承诺拒绝更早的尝试。如果其中有谁已经投票给某个值，提议者就必须沿用它。要两票才能选定一个值。",
             ),
-            event: Some("is chosen"),
+            event: Some(Pattern::note("learned")),
+            price: ("A proposer that reaches only one acceptor has to wait.", "只能联系上一个接受者的提议者只好等待。"),
             settles_in: Micros::from_ms(50),
         }),
     },
@@ -322,13 +342,14 @@ pub static CHALLENGES: [Challenge; 5] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "“no vote” from S2",
+            event: Pattern::arrival("V-").of("S2"),
             why: (
                 "S2 remembered its vote in this term, and refused a second one.",
                 "S2 记得自己在这个任期投过票，拒绝再投。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "A server voted, restarted, and had forgotten its vote. It voted again in the same term, so two candidates each had two of three votes.",
             "一台服务器投了票，重启后忘了这件事。它在同一任期又投了一次，于是两个候选人各得到三票中的两票。",
@@ -345,7 +366,8 @@ pub static CHALLENGES: [Challenge; 5] = [
                 "Each server has one vote in each election, or term, and two votes make a leader. These servers keep their vote on disk. S1 and S3 cannot reach each other.",
                 "每轮选举（任期）中，每台服务器只有一票，得到两票就成为领导者。这些服务器把投票记在磁盘上。S1 和 S3 互不相通。",
             ),
-            event: Some("“no vote”"),
+            event: Some(Pattern::arrival("V-")),
+            price: ("Every vote waits for the disk.", "每次投票都要等待写盘。"),
             settles_in: Micros::from_ms(10),
         }),
     },

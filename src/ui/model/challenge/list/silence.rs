@@ -1,14 +1,30 @@
 //! Challenges on what a missing message can and cannot tell.
 
+use crate::i18n::Lang;
+use crate::questions::Told;
+use crate::session::Session;
 use crate::sim::Micros;
+use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace, setup};
+use kit::session::RunReader;
 
 const PAYMENT: Picture =
     Picture::new(&["C1", "S"], 300.0, &[PlateRows::of("C", &["wish", "attempt"]), PlateRows::of("S", &["charges"])]);
 const PAY: Tool = Tool::new(("Pay 5", "付款 5"), "request C1 pay 5");
+
+/// The task also counts a server that is suspected just after a restart, before its first heartbeat has come. Here the
+/// server that is trusted again must not have started since the monitor last heard it before.
+fn is_alarm_false(run: &dyn Session, solved_at_step: u32) -> bool {
+    let Some(reader) = RunReader::of(run) else { return false };
+    let records = reader.records().rev().skip_while(|record| record.step >= solved_at_step);
+    let mut events = records.filter_map(|record| reader.content(record.id, Lang::En));
+    let Some(Told::Delivered(server, ..)) = events.find(|it| matches!(it, Told::Delivered(..))) else { return false };
+    let is_of_server = |it: &Told| matches!(it, Told::Delivered(node, ..) | Told::Booted(node) if *node == server);
+    matches!(events.find(is_of_server), Some(Told::Delivered(..)))
+}
 
 pub static CHALLENGES: [Challenge; 3] = [
     Challenge {
@@ -39,10 +55,11 @@ pub static CHALLENGES: [Challenge; 3] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "charges 5 for request 2",
-            why: ("Those are different payments, and each was charged once.", "那是不同的付款，每笔只扣了一次。"),
+            event: Pattern::note_with("charged", r#""sequence":2"#),
+            why: ("That is another payment. None has been charged twice.", "那是另一笔付款。还没有哪笔被扣两次。"),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "The service charged every copy of the payment that reached it. Copies will come, because a client cannot tell a lost request from a lost reply.",
             "付款每送达一次，服务就扣一次款。重发是免不了的，因为客户端分不清丢的是请求还是回复。",
@@ -59,7 +76,11 @@ pub static CHALLENGES: [Challenge; 3] = [
                 "A client that gets no receipt sends its payment again, with the same key. This service remembers the keys that it has charged.",
                 "客户端收不到收据，就会带着同一个键重发付款。这个服务会记住已经扣过款的键。",
             ),
-            event: Some("recognises"),
+            event: Some(Pattern::note("known-key")),
+            price: (
+                "The service has to store every key, here for a day. A copy that comes later counts as a new payment.",
+                "服务必须保存每个键，这里是保存一天。更晚到达的副本仍会被当成新的付款。",
+            ),
             settles_in: Micros::from_s(3),
         }),
     },
@@ -97,10 +118,11 @@ pub static CHALLENGES: [Challenge; 3] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "ends with “failed",
-            why: ("That payment failed, but the service never charged it.", "这笔付款失败了，但服务根本没有扣款。"),
+            event: Pattern::note("stopped-trying"),
+            why: ("That payment failed, but the service had not charged it.", "这笔付款失败了，但服务当时并没有扣款。"),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "The service charged, but no receipt got back. To the client, that looks exactly like a payment that never arrived.",
             "服务扣了款，但没有一张收据送回来。在客户端看来，这和付款根本没送到完全一样。",
@@ -143,10 +165,14 @@ pub static CHALLENGES: [Challenge; 3] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "trusts it again",
-            why: ("That server had really crashed, so the alarm was right.", "这台服务器确实崩溃过，所以警报没有错。"),
+            event: Pattern::note("trusted"),
+            why: (
+                "That server crashed during its silence, so the suspicion does not count. Undo, or start again.",
+                "这台服务器在沉默期间崩溃过，所以这次怀疑不算数。请撤销或重新开始。",
+            ),
         }),
         evidence: None,
+        is_win: Some(is_alarm_false),
         flaw: (
             "The server was only paused. The monitor sees nothing but silence, and a pause is as silent as a crash.",
             "服务器只是暂停了。监控器能看到的只有沉默，而暂停和崩溃一样沉默。",

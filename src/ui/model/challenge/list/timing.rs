@@ -1,30 +1,31 @@
 //! Challenges that a fault wins only between two particular steps.
 
 use crate::sim::Micros;
+use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows, Step};
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
 const CONSUMER_STEPS: &[Step] = &[
-    Step { name: ("fetch one", "拉取记录"), states: &["fetch a record"] },
-    Step { name: ("commit it", "提交"), states: &["commit the offset"] },
-    Step { name: ("apply it", "应用"), states: &["apply the record"] },
+    Step { name: ("fetch one", "拉取记录"), id: "fetch" },
+    Step { name: ("commit it", "提交"), id: "commit" },
+    Step { name: ("apply it", "应用"), id: "apply" },
 ];
 const READER_STEPS: &[Step] = &[
-    Step { name: ("ask the cache", "查缓存"), states: &["reads", "waits"] },
-    Step { name: ("ask the database", "查数据库"), states: &["queries"] },
-    Step { name: ("refill the cache", "回填缓存"), states: &["stores"] },
+    Step { name: ("ask the cache", "查缓存"), id: "get" },
+    Step { name: ("ask the database", "查数据库"), id: "query" },
+    Step { name: ("refill the cache", "回填缓存"), id: "store" },
 ];
 const WRITER_STEPS: &[Step] = &[
-    Step { name: ("empty the cache", "清空缓存"), states: &["deletes"] },
-    Step { name: ("raise the price", "写入新价格"), states: &["writes"] },
+    Step { name: ("empty the cache", "清空缓存"), id: "delete" },
+    Step { name: ("raise the price", "写入新价格"), id: "write" },
 ];
 const WORKER_STEPS: &[Step] = &[
-    Step { name: ("get the lock", "获取锁"), states: &["waits", "will retry"] },
-    Step { name: ("read the number", "读取数字"), states: &["reads"] },
-    Step { name: ("check the lock", "检查锁"), states: &["adds 1"] },
-    Step { name: ("write it, plus 1", "加 1 后写回"), states: &["checked, will write", "writes"] },
+    Step { name: ("get the lock", "获取锁"), id: "lock" },
+    Step { name: ("read the number", "读取数字"), id: "read" },
+    Step { name: ("check the lock", "检查锁"), id: "check" },
+    Step { name: ("write it, plus 1", "加 1 后写回"), id: "write" },
 ];
 
 pub static CHALLENGES: [Challenge; 4] = [
@@ -73,13 +74,14 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "Bank B1 commits",
+            event: Pattern::note_with("wrote", r#""committed""#).of("B1"),
             why: (
                 "A bank has heard the decision, so its account is free again.",
                 "有银行得知了决定，所以它的账户解锁了。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "Both banks had voted yes, and neither heard a decision. Neither may guess, because the coordinator might have decided either way.",
             "两家银行都投了赞成票，却都没等到决定。谁也不能猜，因为协调者两种决定都可能做过。",
@@ -138,10 +140,11 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "applies m1",
+            event: Pattern::note_with("applied", r#""number":1,"#),
             why: ("The database has m1 now. Undo, or start again.", "数据库已经有 m1 了。请撤销或重新开始。"),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "The consumer reported m1 as done before it was, and then never did it. Work went on after the reported place.",
             "消费者还没做完 m1 就报告已完成，之后也没再做。后面的工作从它报告的位置继续。",
@@ -158,7 +161,8 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "The consumer C1 fetches the records m1 and m2 from B1, and applies them to the database. Afterwards it commits each, which tells K “done up to here”. If C1 falls silent, C2 goes on from there.",
                 "消费者 C1 从 B1 拉取记录 m1 和 m2，再应用到数据库。写完之后它才提交，也就是告诉 K“到这里已完成”。如果 C1 沉默了，C2 就从那里接着做。",
             ),
-            event: Some("applies m1"),
+            event: Some(Pattern::note_with("applied", r#""number":1,"#)),
+            price: ("A record can reach the database twice.", "同一条记录可能两次送到数据库。"),
             settles_in: Micros::from_s(1),
         }),
     },
@@ -203,13 +207,14 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "stores the price 12",
+            event: Pattern::note_with("stored", r#""price":12"#),
             why: (
                 "The cache was refilled after the database had the new price.",
                 "回填缓存时，数据库里已经是新价格了。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
             "A1 refilled the cache with the old price between A2's two steps. Nothing emptied the cache after that.",
             "在 A2 的两步之间，A1 用旧价格回填了缓存。此后再没有谁清空它。",
@@ -226,7 +231,11 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "A2 raises the price in the database, and then empties the cache. If A1 finds the cache empty, it gets permission (a lease) to refill it from the database.",
                 "A2 先在数据库里涨价，再清空缓存。A1 发现缓存是空的，就会得到许可（租约），用数据库里的价格回填。",
             ),
-            event: Some("deletes the price"),
+            event: Some(Pattern::note("deleted")),
+            price: (
+                "A writer that crashes between its two steps leaves the old price in the cache.",
+                "写入方如果在两步之间崩溃，旧价格就会留在缓存里。",
+            ),
             settles_in: Micros::from_s(1),
         }),
     },
@@ -246,8 +255,8 @@ pub static CHALLENGES: [Challenge; 4] = [
         ),
         tools: &[
             Tool::new(("Give a job", "派一个作业"), "request {0} work").on("W1 W2"),
-            Tool::crash(("Crash a worker", "让工作节点崩溃"), "W1 W2"),
-            Tool::pause(("Pause a worker", "暂停工作节点"), "W1 W2"),
+            Tool::crash(("Crash a worker", "让工作节点\u{200b}崩溃"), "W1 W2"),
+            Tool::pause(("Pause a worker", "暂停\u{200b}工作节点"), "W1 W2"),
         ],
         pace: Pace::EVENTS.or_wait_s(11),
         best_moves: 4,
@@ -267,16 +276,17 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: "gives up without writing",
+            event: Pattern::note_with("decided", "false"),
             why: (
                 "The worker checked its lock after the pause, and noticed that it was gone.",
                 "工作节点在暂停之后才检查锁，发现锁已经没了。",
             ),
         }),
         evidence: None,
+        is_win: None,
         flaw: (
-            "The worker's lock expired while it was paused. It had checked the lock before the pause, so it sent its write before it noticed. The storage did not stop it.",
-            "工作节点暂停期间，它的锁过期了。它在暂停前已经检查过锁，所以还没察觉就发出了写入。存储也没有拦住它。",
+            "The worker's lock expired while it was paused. It had checked the lock before the pause, and sent its write without checking again. The storage did not stop it.",
+            "工作节点暂停期间，它的锁过期了。它在暂停之前检查过锁，之后没有再检查就发出了写入。存储没有阻止它。",
         ),
         remedy: (
             "Let the storage remember the highest token that it has seen, and refuse lower ones. No check by the worker can do this, since a pause can follow any check.",
@@ -290,7 +300,11 @@ pub static CHALLENGES: [Challenge; 4] = [
                 "The lock is a lease: it expires after ten seconds. Each holder gets a higher number: its token. This storage refuses a token below the highest that it has seen.",
                 "这把锁是一份租约，十秒后过期。每个持有者都会得到一个更大的编号：令牌。这个存储会拒绝小于它见过的最大令牌的请求。",
             ),
-            event: Some("refuses"),
+            event: Some(Pattern::note("refused")),
+            price: (
+                "The storage has to check every token, and a worker that it refuses has worked in vain.",
+                "存储必须检查每个令牌；被它拒绝的工作节点等于白干了一场。",
+            ),
             settles_in: Micros::from_ms(100),
         }),
     },

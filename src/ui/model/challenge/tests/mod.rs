@@ -97,8 +97,35 @@ fn the_best_solution_does_no_harm_on_the_fix_and_the_fix_is_seen_at_work() {
         let Some((replay, _)) = replay else { continue };
         let sentences = replay.sentences(Lang::En).join(" ");
         assert!(!replay.is_broken && !sentences.contains("not possible"), "{id}: {sentences}");
-        assert!(replay.fix.event.is_none_or(|part| sentences.contains(part)), "{id}: {sentences}");
+        let shows_rule = sentences.contains(replay.fix.system.0);
+        assert_eq!(shows_rule, replay.fix.event.is_none(), "{id}: {sentences}");
     }
+}
+
+fn played(task: &str, presses: &str) -> Attempt {
+    let mut attempt = begin(list::all().find(|it| it.task == task).unwrap(), System::Flawed);
+    play(&mut attempt, presses, &mut |_, _, _| ());
+    attempt
+}
+
+#[test]
+fn the_fix_is_blamed_only_for_a_request_that_the_flawed_system_answered() {
+    for (task, presses, is_blamed) in [
+        ("break-machine", "request C1 get k3, crash S4, crash S5", false),
+        ("lww", "request C1 add 1, request C2 add 3, request C1 add 1, next, crash R1, on", false),
+        ("break-quorums", "request P1 propose 1, next 2, partition P1,A1 | P2,A2,A3, request P2 propose 2, on", true),
+    ] {
+        let attempt = played(task, presses);
+        let sentences = Replay::of(&attempt, opening(attempt.challenge)).unwrap().0.sentences(Lang::En).join(" ");
+        assert_eq!((attempt.is_solved(), sentences.contains("no answer")), (true, is_blamed), "{sentences}");
+    }
+}
+
+#[test]
+fn a_suspicion_just_after_a_restart_is_no_false_alarm() {
+    let attempt = played("false-alarm", "crash S3, next, restart S3, next");
+    assert!(attempt.run().tasks().iter().any(|it| it.id == "false-alarm" && it.solved.is_some()));
+    assert!(!attempt.is_solved() && attempt.near_miss().is_some());
 }
 
 #[test]

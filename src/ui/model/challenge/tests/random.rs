@@ -71,11 +71,8 @@ fn every_ending_of_random_presses_is_true_and_replays_from_its_link() {
             let state = |it: &Attempt| (it.run().digest(), it.run().status().now, it.move_count(), it.is_solved());
             assert_eq!(state(&reopened), state(&attempt), "{place}");
             let in_lesson = (opening(challenge).open_link)(&link).unwrap().tasks();
-            assert_eq!(
-                in_lesson.iter().any(|it| it.id == challenge.task && it.solved.is_some()),
-                attempt.is_solved(),
-                "{place}"
-            );
+            let solves_task = in_lesson.iter().any(|it| it.id == challenge.task && it.solved.is_some());
+            assert!(solves_task == attempt.is_solved() || solves_task && challenge.is_win.is_some(), "{place}");
             if !attempt.is_solved() {
                 continue;
             }
