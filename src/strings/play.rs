@@ -64,9 +64,10 @@ tables! {
     nothing_yet: "Nothing has happened yet", "还没有发生任何事";
     comparison_limit: "Beyond 50,000 events, the two outcomes no longer follow the clock.", "事件超过 50,000 个后，两侧的结果不再随时钟更新。";
     to_outcome: "Skip to the final outcome", "跳到最终结果";
-    outcome_stays: "This outcome will not change, unless you act again.", "除非你再做点什么，否则这个结果不会再变。";
+    outcome_stays: "Unless you act again, this outcome does not change in the next {0}.", "除非你再做点什么，否则这个结果在接下来的 {0} 内不会改变。";
     outcome_varies: "There is no final outcome in the next {0}: at least one side keeps changing.", "接下来的 {0} 内没有最终结果：至少有一侧还在不断变化。";
     side_so_far: "{0}, so far", "{0}（到目前为止）";
+    side_varies: "{0}, so far, with no end in sight", "{0}（到目前为止，看不到最终结果）";
     side_at: "{0}, at {1}", "{0}（{1} 时）";
     same_acts: "Same acts: {0}", "同样的操作：{0}";
     watch: "Watch", "观看";

@@ -173,10 +173,7 @@ fn a_short_account_names_the_lost_messages_of_ones_request() {
     let mut run = open("voting", &[]);
     act(&mut *run, "loss C>M1 100%; loss M3>V 100%; loss V>C 100%; request C compute 7");
     let shown = key_lines(&mut *run, 1_000);
-    assert_contains_in_order(
-        &shown,
-        &["3 messages are lost", "from C to M1", "from M3 to V", "from V to C", "gives up"],
-    );
+    assert_contains_in_order(&shown, &["C's request loses", "from C to M1", "from M3 to V", "from V to C", "gives up"]);
     assert_contains_in_order(&report_after(&mut *run, 0).conclusion.unwrap(), &["did not get 2 equal answers"]);
 }
 
@@ -192,6 +189,14 @@ fn a_short_account_puts_no_other_nodes_work_beside_ones_request() {
     let (_, after_request) = shown.split_once("You gave Worker W2").unwrap();
     assert!(after_request.contains("because K is down") && !after_request.contains("from 0 to 1"), "{shown}");
     assert_contains_in_order(&lines_after(&mut *run, 0), &["from 0 to 1"]);
+}
+
+#[test]
+fn the_count_of_a_requests_lost_messages_includes_those_that_a_timer_sends_again() {
+    let mut run = raft_with_leader();
+    act(&mut *run, "partition S5,S2,C1 | S1,S3,S4; request C1 put x 2 at S5");
+    let all = lines_after(&mut *run, 1_000);
+    assert!(all.contains("For C1's request, 43 messages are lost") && !all.contains("append x=2"), "{all}");
 }
 
 #[test]
@@ -231,7 +236,7 @@ fn now_names_the_step_that_the_outcome_turns_on() {
         (
             "raft",
             "crash S2; crash S3; cut S4>S5",
-            "2 of 5 servers in both directions, but Raft needs a majority to commit. In the next 10 s, no new write succeeds. The others that run still hear S5",
+            "2 of 5 servers in both directions, but Raft needs a majority to commit. In the next 10 s, no new write is answered. The others that run still hear S5",
         ),
         (
             "raft",

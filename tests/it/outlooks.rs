@@ -234,7 +234,7 @@ fn a_promise_that_the_trial_refutes_gives_way_to_what_was_seen() {
         assert!(outlook.progress == Progress::Unstated && !outlook.sentence.contains("enough to"), "{outlook:?}");
         assert!(report_after(&mut *run, 0).conclusion.unwrap().contains(expected[expected.len() - 1]));
     };
-    let (multi_paxos, stuck) = (&[("mode", 1)], "no new write succeeds.");
+    let (multi_paxos, stuck) = (&[("mode", 1)], "no new write is answered.");
     let old_log = [("crash S1; request C1 put x 1 at S5", 200), ("crash S5; crash S4; cut S2-S3; restart S1", 2_000)];
     check("raft", &[], &old_log, &["No running server leads.", stuck, "S1 reaches a majority, but its log is behind"]);
     let bridge = [("crash S4; cut S5-S1; cut S5-S3", 2_000)];
@@ -244,10 +244,15 @@ fn a_promise_that_the_trial_refutes_gives_way_to_what_was_seen() {
     let split = [("request C1 get x", 300), ("partition S5,S1 | S2,S3,S4", 1_000)];
     check("paxos", multi_paxos, &split, &[stuck, "C1 tries S1, which sends it back", "fixed order"]);
     let slow = [("latency all fixed 120ms; request P1 propose 1", 1_000)];
-    check("paxos", &[], &slow, &["no new proposal succeeds", "about 120 ms, longer than the ballot timeout (100 ms)"]);
+    check(
+        "paxos",
+        &[],
+        &slow,
+        &["no new proposal is answered", "about 120 ms, longer than the ballot timeout (100 ms)"],
+    );
     let slow = [("latency all fixed 250ms", 0)];
     check("transactions", &[], &slow, &["3 of 3 banks", "no new transfer", "longer than the coordinator's timeout"]);
-    check("voting", &[("mode", 2)], &[("drift G2 +900%", 0)], &["a new order to attack succeeds only at times"]);
+    check("voting", &[("mode", 2)], &[("drift G2 +900%", 0)], &["is obeyed by all loyal lieutenants only at times"]);
 }
 
 /// A trial request that cannot succeed would withdraw every promise, and the test of promises would not notice.
@@ -269,7 +274,7 @@ fn each_side_of_a_partition_is_tried() {
     let mut run = free_play::open("paxos", &[]);
     act(&mut *run, "partition P1,A1,A2 | P2,A3,A4,A5,L1");
     let now = report_after(&mut *run, 1).conclusion.unwrap();
-    assert_contains_in_order(&now, &["P2 can reach at least 3", "a new proposal succeeds for P2, but not for P1."]);
+    assert_contains_in_order(&now, &["P2 can reach at least 3", "a new proposal is answered for P2, but not for P1."]);
 }
 
 #[test]

@@ -122,7 +122,7 @@ fn an_outcome_is_not_final_while_a_later_election_will_change_it() {
     let horizon = trial.view().horizon.unwrap();
     trial.wait(horizon - trial.run.status().now);
     assert_eq!((&*trial.present()[0].words, trial.view().is_settled), ("nobody takes over", false));
-    let Some(OutcomesAhead::Settle { at, are_unchanged: false }) = trial.view().ahead else { panic!("it settles") };
+    let Some(OutcomesAhead::Settle { at, unchanged_for: None }) = trial.view().ahead else { panic!("it settles") };
     trial.wait(at - horizon);
     assert_eq!((&*trial.present()[0].words, trial.view().is_settled), ("S4 takes over", true));
 }

@@ -14,19 +14,31 @@ use kit::session::{Aftermath, Conclusion, Picture};
 
 pub fn conclusion(aftermath: &Aftermath<Ch>, lang: Lang) -> Conclusion {
     let world = aftermath.world;
-    match (blocked_change(world, lang), blocked_client(world, lang)) {
-        (Some(change), Some(queue)) => Conclusion::from(change).then(&queue, lang),
-        (Some(words), None) | (None, Some(words)) => words.into(),
-        (None, None) => {
-            let of_ring = delayed_change(aftermath, lang).or_else(|| membership(aftermath, lang));
-            let reason = of_ring.map(Conclusion::from).or_else(|| repeated_write(aftermath, lang));
-            let outlook = outlook(world, lang).sentence;
-            match reason.or_else(|| Some(after_drop(aftermath, lang)?.into())) {
-                Some(reason) => reason.then(&outlook, lang),
-                None => outlook.into(),
-            }
-        }
-    }
+    let (failed, change) = (counted_as_failed(aftermath, lang), blocked_change(world, lang));
+    let blocked = Vec::from_iter(change.into_iter().chain(blocked_client(world, lang))).join(lang.pick(" ", ""));
+    let past = || {
+        let of_ring = delayed_change(aftermath, lang).or_else(|| membership(aftermath, lang)).map(Conclusion::from);
+        of_ring.or_else(|| repeated_write(aftermath, lang)).or_else(|| Some(after_drop(aftermath, lang)?.into()))
+    };
+    let (reason, present) = match blocked.is_empty() {
+        true => (failed.map(Conclusion::from).or_else(past), outlook(world, lang).sentence),
+        false => (failed.map(Conclusion::from), blocked),
+    };
+    reason.map_or_else(|| present.clone().into(), |reason| reason.then(&present, lang))
+}
+
+/// The nodes that the keeper has suspected since the fault, and not heard from again.
+fn counted_as_failed(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
+    let is_suspected = |id: &NodeId| {
+        let latest =
+            aftermath.notes().rfind(|(_, it)| matches!(it, Note::Suspects(of) | Note::Returns(of) if of == id));
+        matches!(latest, Some((_, Note::Suspects(_))))
+    };
+    let names = aftermath.world.ids().filter(is_suspected).map(|id| format!("S{id}"));
+    let who = Vec::from_iter(names).join(lang.pick(", ", "、"));
+    (!who.is_empty()).then(|| {
+        say!(lang, "After unanswered pings, R1 counts {who} as failed.", "探测得不到应答，所以 R1 认为 {who} 已失效。")
+    })
 }
 
 /// A request for a key of a node out of reach, which holds up its client's other requests.
@@ -45,15 +57,11 @@ fn blocked_client(world: &World<Ch>, lang: Lang) -> Option<String> {
     })
 }
 
-/// Describes a join or leave that was committed although a `Fetch` to some node was lost. If a `Read` to that node was
-/// lost too, and its key was served later, the sentence mentions the read.
+/// Describes a join or leave that was committed although a `Fetch` to some node was lost.
 fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     let _change = aftermath.notes().find(|(_, note)| matches!(note, Note::Joins(_) | Note::Leaves(_)))?;
     // The node that a `Fetch` of the latest proposal failed to reach. It becomes `waited_for` at the commit.
     let (mut lost_fetch_to, mut has_answered, mut waited_for) = (None, false, None);
-    // The node and the key of the latest lost `Read`. It becomes `retried_read` when that key is served.
-    let mut lost_read: Option<(NodeId, Key)> = None;
-    let mut retried_read = None;
     for (at, record) in aftermath.records.iter().enumerate() {
         match &record.what {
             What::Lost { message: lost, to, .. } => {
@@ -62,10 +70,8 @@ fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
                     What::Sent { message, payload, .. } if message == lost => Some(&**payload),
                     _ => None,
                 });
-                match sent {
-                    Some(Message::Fetch { .. }) => (lost_fetch_to, has_answered) = (Some(*to), false),
-                    Some(Message::Read { key, .. }) => lost_read = Some((*to, *key)),
-                    _ => {}
+                if matches!(sent, Some(Message::Fetch { .. })) {
+                    (lost_fetch_to, has_answered) = (Some(*to), false);
                 }
             }
             What::Sent { from, payload, .. } if matches!(**payload, Message::Transfer(..)) => {
@@ -74,10 +80,6 @@ fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
             What::Noted { note, .. } => match note {
                 Note::Proposes(_) => (lost_fetch_to, waited_for) = (None, None),
                 Note::Commits(_) => waited_for = lost_fetch_to.map(|id| (id, has_answered)),
-                Note::ClientGaveUp(_) => lost_read = None,
-                Note::Served(key, ..) if lost_read.is_some_and(|(_, lost_key)| lost_key == *key) => {
-                    retried_read = lost_read
-                }
                 _ => {}
             },
             _ => {}
@@ -91,12 +93,10 @@ fn delayed_change(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
             "S{id} 没有应答，所以变更没有等它就完成了。"
         ));
     }
-    let also =
-        if retried_read.is_some_and(|(node, _)| node == id) { lang.pick(" and the read", "和读请求") } else { "" };
     Some(say!(
         lang,
-        "The change{also} waited for S{id}, and went through when tried again.",
-        "变更{also}曾等待 S{id}，重试后才完成。"
+        "The change waited for S{id}, and went through when tried again.",
+        "变更曾等待 S{id}，重试后才完成。"
     ))
 }
 
@@ -105,6 +105,9 @@ fn blocked_change(world: &World<Ch>, lang: Lang) -> Option<String> {
     let config = world.protocol();
     let keeper = &world.slot(config.keeper())?.disk;
     keeper.pending.as_ref()?.view.members.nodes.iter().find_map(|id| {
+        if !can_talk(world, config.keeper(), *id) {
+            return Some(say!(lang, "The next ring waits for S{id}, which R1 cannot reach.", "下一个环在等 S{id}，而 R1 联系不上它。"));
+        }
         let Node::Storage(storage) = world.node(*id)? else { return None };
         let is_beyond_reach = |key: &&Key| !keeper.view.replicas(**key).iter().any(|it| can_talk(world, *id, *it));
         let key = *storage.fetch.as_ref()?.missing.iter().find(is_beyond_reach)?;
@@ -118,7 +121,7 @@ fn blocked_change(world: &World<Ch>, lang: Lang) -> Option<String> {
     })
 }
 
-/// Describes the node that the keeper last suspected of having failed, or heard from again.
+/// Describes the node that the keeper has heard from again.
 fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     let keeper = &aftermath.world.slot(aftermath.world.protocol().keeper())?.disk;
     let is_member = |id: &NodeId| keeper.view.contains(*id);
@@ -133,9 +136,6 @@ fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
         ),
         Note::Returns(id) if is_member(id) => {
             say!(lang, "S{id} answers again, and is a member.", "S{id} 恢复了应答，现在是成员。")
-        }
-        Note::Suspects(id) if !is_member(id) => {
-            say!(lang, "S{id} was silent, so the ring goes on without it.", "S{id} 没有应答，所以现在的环里没有它。")
         }
         _ => return None,
     })

@@ -153,7 +153,11 @@ pub fn node(world: &World<Ch>, id: NodeId, lang: Lang, facts: &mut NodeFacts) {
         storage(world, id, slot, lang, facts);
     } else if config.is_router(id) {
         let (nodes, epoch) = (slot.disk.view.members.nodes.len(), slot.disk.view.epoch());
-        let members = say!(lang, "{nodes} nodes", "{nodes} 个节点");
+        let members = if nodes == 1 {
+            say!(lang, "1 node", "1 个节点")
+        } else {
+            say!(lang, "{nodes} nodes", "{nodes} 个节点")
+        };
         facts.show(Fact::words("members", lang.pick("knows", "已知"), members));
         // In the first story the router does no more than pass requests on.
         let shows_keeper = id == config.keeper() && !is_idea(config);

@@ -41,6 +41,7 @@ impl Teaching for This {
         Some(
             TrialRequest::<Self::P>::new(("job", "作业"), |it| *it == Request::Work)
                 .answered_with(|it| *it == Reply::Added)
+                .described_as(("is confirmed", "得到确认"))
                 .explained_by(outlook::obstacle),
         )
     }

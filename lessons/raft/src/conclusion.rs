@@ -126,7 +126,8 @@ fn explain_election(aftermath: &Aftermath<Raft>, leader: NodeId, Reach { reached
     }
     let usual =
         say!(lang, "A majority of {majority} is enough to elect it and to commit.", "当选和提交都只需 {majority} 台。");
-    sentence + &explain_repeated_request(aftermath, leader, lang).unwrap_or(usual)
+    sentence
+        + &explain_repeated_request(aftermath, leader, lang).or((reached < all).then_some(usual)).unwrap_or_default()
 }
 
 /// The number in a client's name, counted from one. The clients' ids follow those of the servers.

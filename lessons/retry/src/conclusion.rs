@@ -150,7 +150,9 @@ impl Payment {
             "Attempt {attempt} was charged, but no receipt came in time.",
             "第 {attempt} 次尝试已经扣款，但收据没有及时送到。"
         );
-        Some(Conclusion::new(sentence, &[charge]))
+        let key =
+            self.repeat.map_or("", |_| lang.pick(" Its key prevented a second charge.", "幂等键防止了重复扣款。"));
+        Some(Conclusion::new(sentence + key, &[charge]))
     }
 }
 

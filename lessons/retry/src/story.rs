@@ -33,7 +33,8 @@ impl Teaching for RetryLesson {
     fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
         Some(
             TrialRequest::<Self::P>::new(("payment", "付款"), |it| matches!(it, Request::Pay { .. }))
-                .answered_with(|it| matches!(it, Reply::Paid { .. })),
+                .answered_with(|it| matches!(it, Reply::Paid { .. }))
+                .described_as(("gets its receipt in time", "及时得到收据")),
         )
     }
     fn outlook(world: &World<Retry>, lang: Lang) -> Option<Outlook> {

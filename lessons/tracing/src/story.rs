@@ -36,7 +36,8 @@ impl Teaching for This {
     fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {
         Some(
             TrialRequest::<Self::P>::new(("order", "订单"), |it| *it == Request::Ask(Ask::Order))
-                .answered_with(|it| it.ok),
+                .answered_with(|it| it.ok)
+                .described_as(("is confirmed", "得到确认")),
         )
     }
     fn outlook(world: &World<Tracing>, lang: Lang) -> Option<Outlook> {

@@ -64,7 +64,7 @@ fn majority_outlook(protocol: &Majority, world: &World, lang: Lang) -> Outlook {
     };
     let all = protocol.modules;
     let why = match most {
-        None => say!(lang, "No working voter can reach the client", "没有正常工作的表决器能联系到客户端"),
+        None => say!(lang, "No voter is both correct and within reach", "没有既不出错、又联系得上的表决器"),
         Some(right) if protocol.voters == 1 => say!(
             lang,
             "For a new request, the voter needs {need} of {all} modules and could hear the right answer from {right}",

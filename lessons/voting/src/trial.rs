@@ -12,9 +12,9 @@ use kit::session::playground::Played;
 
 pub fn request(protocol: &Voting) -> TrialRequest<Voting> {
     match protocol {
-        Voting::Majority(_) => {
-            TrialRequest::new(("request", "请求"), |it| *it == Request::Majority(Input(7))).shown_by(is_right_result)
-        }
+        Voting::Majority(_) => TrialRequest::new(("request", "请求"), |it| *it == Request::Majority(Input(7)))
+            .shown_by(is_right_result)
+            .described_as(("gets the right result", "得到正确结果")),
         Voting::Quorum(_) => TrialRequest::new(("read", "读取"), |it| *it == Request::Quorum(quorum::Request::Read))
             .answered_with(|it| matches!(it, Reply::Quorum(quorum::Reply::Value(..)))),
         // A general that hears too little retreats, so only an attack shows that the order got through.
@@ -23,6 +23,7 @@ pub fn request(protocol: &Voting) -> TrialRequest<Voting> {
         })
         .sent_by(is_first_loyal)
         .shown_by(is_attack_obeyed)
+        .described_as(("is obeyed by all loyal lieutenants", "得到所有忠诚副官的服从"))
         .explained_by(fast_clock),
     }
 }

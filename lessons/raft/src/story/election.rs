@@ -379,6 +379,9 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     let won = notes.rfind(|(.., note)| matches!(note, Note::BecameLeader { .. }));
     let leader = able_leader(played.world);
     let who = match (leader, won) {
+        (Some(id), Some((_, winner, _))) if id == winner && leads(played.start, id) => {
+            say!(lang, "S{id} is elected again", "S{id} 再次当选")
+        }
         (Some(id), Some((_, winner, _))) if id == winner => {
             say!(lang, "S{id} takes over", "S{id} 接任")
         }
@@ -388,10 +391,11 @@ fn outcome(played: &Played<Raft>, lang: Lang) -> Outcome {
     };
     let client = client(played.world, C1);
     let last = played.replies().next_back();
+    let has_given_up = last.is_some_and(|(.., reply)| reply.is_none());
     let last = last.filter(|(record, ..)| won.is_none_or(|(won, ..)| won.id < record.id));
     let (is_served, words) = match last.and_then(|(.., reply)| reply) {
-        _ if client.is_some_and(|client| client.waiting.is_some()) => {
-            (false, say!(lang, "{who}; C1 still waits", "{who}，C1 仍在等待"))
+        _ if has_given_up || client.is_some_and(|client| client.waiting.is_some()) => {
+            (false, say!(lang, "{who}; C1 has no answer", "{who}，C1 没有得到答复"))
         }
         Some(Reply::Value(Some(value))) if leader.is_some() => {
             (true, say!(lang, "{who}; C1 reads {value}", "{who}，C1 读到 {value}"))

@@ -186,7 +186,11 @@ fn wrong_output(round: &mut Round, world: &World, records: &[Record], faulty: Fa
             Faulty::Majority => bilingual(|lang| {
                 let names = round.modules.iter().chain(&round.voters).map(|id| VotingLesson::name(world, *id));
                 let who = join_with(names, lang.pick(", ", "、"));
-                say!(lang, "most modules or voters were wrong ({who}).", "多数模块或表决器出了错（{who}）。")
+                say!(
+                    lang,
+                    "most of the modules, or most of the voters, were wrong ({who}).",
+                    "多数模块或多数表决器出了错（{who}）。"
+                )
             }),
         })
     })

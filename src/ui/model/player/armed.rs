@@ -30,7 +30,10 @@ pub fn trigger(player: &mut RunPlayer, min_ppm: u32) -> bool {
         run.on_its_way(*id).is_some_and(|ppm| ppm >= min_ppm || run.status().now >= *last_at)
     });
     let Some(fault) = due.and_then(|(id, _)| player.sandbox.trigger_armed_fault(id)) else { return false };
+    // The learner gave this command earlier, so it does not end their way to a playground's outcome.
+    let seeks_outcome = player.seeks_outcome;
     player.command(Command::Inject(vec![fault]));
+    player.seeks_outcome = seeks_outcome;
     true
 }
 

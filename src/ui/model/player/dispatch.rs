@@ -13,6 +13,7 @@ impl RunPlayer {
     /// Carries out a command, and refreshes the snapshot.
     pub fn command(&mut self, command: Command) {
         self.outbox.before_command(&command);
+        self.seeks_outcome &= !command.works_with_run();
         dispatch(self, command);
         self.refresh();
     }

@@ -89,6 +89,8 @@ pub struct RunPlayer {
     course: Option<Rc<Part>>,
     /// The learner's setting that pauses the run when a property fails.
     stops_at_violations: bool,
+    /// Whether the learner has pressed a playground's outcome, and it is not yet known where that settles.
+    seeks_outcome: bool,
     modes: Modes,
     /// The run that `modes` shows. Only `switching` replaces it, and changes its [`RunId`].
     run: RunCell,
@@ -122,6 +124,7 @@ impl RunPlayer {
             wants_all_prose: false,
             course: None,
             stops_at_violations: true,
+            seeks_outcome: false,
             modes,
             run: run.clone(),
             generation: 0,

@@ -112,24 +112,39 @@ pub(super) fn show_side(player: &mut RunPlayer, side: usize) {
     play_plans_or_wait(player);
 }
 
-/// Skips to where the outcomes settle. Says so if they are final as they are, or never settle.
+/// Begins the way to the final outcomes. The run plays as usual until it is known where those lie.
 pub(super) fn go_to_outcome(player: &mut RunPlayer) {
-    let (Some(view), strings) = (player.explanation.playground(), PlayStrings::of(player.lang)) else { return };
+    player.seeks_outcome = true;
+    // The button goes away with "so far".
+    player.outbox.focus(Focus::Outcome);
+    seek_outcome(player);
+    if player.seeks_outcome {
+        player.clock.run();
+    }
+}
+
+/// Skips to where the outcomes settle, once no armed fault can change that. Says so if they are final as they are, or
+/// never settle.
+pub(super) fn seek_outcome(player: &mut RunPlayer) {
+    let is_ready = player.seeks_outcome && player.sandbox.armed_fault().is_none();
+    let Some(view) = player.explanation.playground().filter(|it| is_ready && it.awaited.is_none()) else { return };
+    let (now, strings) = (player.snapshot.status.now, PlayStrings::of(player.lang));
+    let remark = |pattern, span| Some(fill(pattern, &[&short(span)]));
     let (target, remark) = match view.ahead {
-        Some(OutcomesAhead::Settle { at, are_unchanged }) => {
-            (Some(at), are_unchanged.then(|| strings.outcome_stays.to_owned()))
+        Some(OutcomesAhead::Settle { at, unchanged_for }) => {
+            (at, unchanged_for.and_then(|span| remark(strings.outcome_stays, span)))
         }
-        Some(OutcomesAhead::KeepChanging(span)) => (view.horizon, Some(fill(strings.outcome_varies, &[&short(span)]))),
-        None => (view.horizon, view.compared_at.map(|_| strings.comparison_limit.to_owned())),
+        // Far enough for the account to show what keeps happening.
+        Some(OutcomesAhead::KeepChanging(span)) => (now + Micros(span.0 / 2), remark(strings.outcome_varies, span)),
+        None => return,
     };
+    player.seeks_outcome = false;
     if let Some(remark) = remark {
         player.outbox.notify(NoticeKind::Info, &remark);
     }
-    if let Some(at) = target.filter(|at| *at > player.snapshot.status.now) {
-        player.clock.run_to(Target::Time(at));
+    if target > now {
+        player.clock.run_to(Target::Time(target));
     }
-    // The button goes away with "so far".
-    player.outbox.focus(Focus::Outcome);
 }
 
 /// The time of the next planned act, or of the suggestion's end.

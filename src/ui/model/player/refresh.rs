@@ -7,7 +7,7 @@ use super::outbox::Effect;
 use super::overlays::Overlay;
 use super::snapshot::set_if_changed;
 use super::violation::FailedProperty;
-use super::{PageKind, RunPlayer, announcer, cards, switching, task_end};
+use super::{PageKind, RunPlayer, announcer, cards, playground, switching, task_end};
 use crate::session::{Drive, Session, short};
 use crate::sim::{Input, MessageFault};
 use crate::ui::model::focus::{after_card, before_card};
@@ -33,6 +33,7 @@ impl RunPlayer {
         refresh_interruptions(self);
         self.refresh_stage();
         refresh_explanation(self);
+        playground::seek_outcome(self);
         refresh_marks(self);
         announcer::announce(self);
         // Query the causes again if they have no text, which happens until the code that describes events has loaded.

@@ -4,6 +4,8 @@ use super::playground::Played;
 use engine::i18n::{Lang, Text};
 use engine::sim::{NodeId, Protocol, Record, World};
 
+const SUCCEEDS: Text = Text::new("succeeds", "成功");
+
 type ReadObstacle<P> = fn(&Played<'_, P>, Lang) -> Option<String>;
 
 pub(crate) enum Success<P: Protocol> {
@@ -15,6 +17,8 @@ pub(crate) enum Success<P: Protocol> {
 #[non_exhaustive]
 pub struct TrialRequest<P: Protocol> {
     pub(crate) noun: Text,
+    /// What such a request does if it succeeds.
+    pub(crate) verb: Text,
     pub(crate) is_request: fn(&P::Request) -> bool,
     pub(crate) is_sender: Option<fn(&World<P>, NodeId) -> bool>,
     pub(crate) success: Success<P>,
@@ -24,21 +28,27 @@ pub struct TrialRequest<P: Protocol> {
 impl<P: Protocol> TrialRequest<P> {
     /// Tries those of [`crate::session::Teaching::requests`] that pass the test. Any reply is a success.
     ///
-    /// The noun, in English and in Chinese, completes "no new … succeeds".
+    /// The noun, in English and in Chinese, completes "no new … is answered".
     pub fn new((en, zh): (&'static str, &'static str), is_request: fn(&P::Request) -> bool) -> Self {
         let (noun, success) = (Text::new(en, zh), Success::Reply(|_| true));
-        Self { noun, is_request, is_sender: None, success, obstacle: None }
+        let verb = Text::new("is answered", "得到答复");
+        Self { noun, verb, is_request, is_sender: None, success, obstacle: None }
     }
 
     /// Only these replies are a success.
     pub fn answered_with(self, is_success: fn(&P::Reply) -> bool) -> Self {
-        Self { success: Success::Reply(is_success), ..self }
+        Self { success: Success::Reply(is_success), verb: SUCCEEDS, ..self }
     }
 
     /// For a lesson that records no replies: such a record shows that some request has succeeded. The test gets the
     /// world after the record's step.
     pub fn shown_by(self, is_success: fn(&World<P>, &Record<P>) -> bool) -> Self {
-        Self { success: Success::Event(is_success), ..self }
+        Self { success: Success::Event(is_success), verb: SUCCEEDS, ..self }
+    }
+
+    /// Words for its success, where "succeeds" would mislead: a payment without a receipt may still be charged.
+    pub fn described_as(self, (en, zh): (&'static str, &'static str)) -> Self {
+        Self { verb: Text::new(en, zh), ..self }
     }
 
     /// These nodes send the first such request, whichever node it is offered to.

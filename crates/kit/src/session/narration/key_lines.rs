@@ -36,6 +36,10 @@ impl Chapter {
             [Role::Request, Role::Refusal, Role::End].map(|role| self.first(&|it| is(it, role)));
         let losses = (0..self.lines.len()).filter(|index| is(&self.lines[*index], Role::Loss));
         let mut chosen = Vec::from_iter(losses.chain(refusal));
+        if chosen.is_empty() && !has_cause {
+            // The request has met no trouble, so the fault may have struck an earlier one.
+            chosen.extend(self.first(&|line| line.role == Role::Refusal && line.is_major));
+        }
         let is_own = |index: &usize| self.lines[*index].request == Some(request);
         // Another node's event would distract from the request's own trouble, unless it came before the request.
         let effect = effect.filter(|it| is_own(it) || Some(*it) < start || chosen.is_empty());

@@ -7,12 +7,12 @@ use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::say;
-use engine::sim::{LossReason, Micros, NodeId, RecordId};
+use engine::sim::{Input, LossReason, Micros, NodeId, RecordId};
 
 /// Parts of the names of the notes in which a node turns a message down. Those names are part of the exports, and stay.
 const REFUSALS: [&str; 6] = ["Refuse", "Reject", "Declined", "TurnedAway", "Shed", "Fenced"];
-/// A line on a request's lost messages names at most so many types of message.
-const LOST_TYPES_MAX: usize = 3;
+/// A line on a request's lost messages lists at most so many.
+const LISTED_LOSSES_MAX: usize = 3;
 
 /// What a line is to the request that it belongs to.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -173,8 +173,8 @@ impl Narrator<'_> {
         let (label, from, to) = (self.label(first)?, self.list(&fold.nodes), self.list(&fold.receivers));
         let like = if fold.is_uniform { "" } else { lang.pick("like ", "之类的") };
         let (count, lost) = (fold.events.len(), self.loss(first, &fold.receivers)?);
-        if let Some(types) = self.lost_types(fold) {
-            return Some(say!(lang, "{count} messages are {lost}: {types}.", "{count} 条消息{lost}：{types}。"));
+        if let Some(sentence) = self.losses_of_request(fold, reason, &lost) {
+            return Some(sentence);
         }
         // Both lists together would suggest a cut between each sender and each receiver.
         if reason == LossReason::Cut && fold.nodes.len() > 1 && fold.receivers.len() > 1 {
@@ -197,26 +197,26 @@ impl Narrator<'_> {
         Some(format!("{} {}", trace.message_type(id)?.variant, without_digits(trace.glyph(id)?.letters)))
     }
 
-    /// Lists a line's lost messages by their types. `None` if they all have the same.
-    fn lost_types(self, fold: &Fold) -> Option<String> {
-        let (lang, mut types) = (self.lang, Vec::<(_, Event, usize)>::new());
-        for event in &fold.events {
-            let variant = self.message_type(event.record)?;
-            match types.iter_mut().find(|(known, ..)| *known == variant) {
-                Some((.., count)) => *count += 1,
-                None => types.push((variant, *event, 1)),
-            }
+    /// The sentence on the messages of several types that a request by the learner has lost. It says whose they are, since
+    /// other lines count other losses. A few that were lost by chance are listed.
+    fn losses_of_request(self, fold: &Fold, reason: LossReason, lost: &str) -> Option<String> {
+        let (lang, count, first) = (self.lang, fold.events.len(), fold.events[0]);
+        let Input::Request(client, _) = self.run.branch().script.at_step(first.request?)?.input else { return None };
+        fold.events.iter().find(|it| self.message_type(it.record) != self.message_type(first.record))?;
+        let client = self.name(client);
+        if count > LISTED_LOSSES_MAX || matches!(reason, LossReason::Cut | LossReason::ReceiverDown) {
+            return Some(say!(
+                lang,
+                "For {client}'s request, {count} messages are {lost}.",
+                "{client} 的请求有 {count} 条消息{lost}。"
+            ));
         }
-        let mut words = Vec::new();
-        for (_, first, count) in types.iter().take(LOST_TYPES_MAX) {
-            let (label, from, to) = (self.label(first.record)?, self.name(first.node?), self.name(first.receiver?));
-            words.push(match count {
-                1 => say!(lang, "“{label}” from {from} to {to}", "{from} 发给 {to} 的“{label}”"),
-                _ => say!(lang, "{count} like “{label}”", "{count} 条“{label}”之类的消息"),
-            });
-        }
-        words.extend((types.len() > LOST_TYPES_MAX).then(|| say!(lang, "and others", "还有其他消息")));
-        (types.len() > 1).then(|| words.join(lang.pick(", ", "，")))
+        let message = |it: &Event| {
+            let (label, from, to) = (self.label(it.record)?, self.name(it.node?), self.name(it.receiver?));
+            Some(say!(lang, "“{label}” from {from} to {to}", "{from} 发给 {to} 的“{label}”"))
+        };
+        let list = Vec::from_iter(fold.events.iter().filter_map(message)).join(lang.pick(", ", "，"));
+        Some(say!(lang, "{client}'s request loses {list}.", "{client} 的请求丢失了{list}。"))
     }
 
     fn notes(self, fold: &Fold, earlier: &[Fold]) -> Option<String> {

@@ -1,12 +1,16 @@
 //! Finds which of the learner's requests an event belongs to, by following the records' causes.
 //!
 //! An event belongs to a request if the request caused it, or if it happens at the client while that works on the
-//! request: the grant of a lock may be caused by another client's release. Periodic messages belong to no request.
+//! request: the grant of a lock may be caused by another client's release. So does the loss of a message that repeats
+//! one which the request has lost, whichever timer has sent it. Periodic messages belong to no request.
 
 use crate::session::run::any_run::AnyRun;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::Lang;
 use engine::sim::{NodeId, Payload, RecordId};
+
+/// How many of a request's latest lost messages are recognised when they are repeated.
+const LOSSES_MAX: usize = 16;
 
 /// A request of the script, known by its step. Its client may queue it, and so begin it later.
 struct OwnRequest {
@@ -26,6 +30,8 @@ pub(super) struct Origins {
     requests: Vec<OwnRequest>,
     /// For each record, the step of its request.
     of_records: Vec<Option<u32>>,
+    /// The latest losses that belong to a request, each with its step.
+    losses: Vec<(u32, RecordId)>,
 }
 
 impl Origins {
@@ -42,6 +48,7 @@ impl Origins {
     /// Forgets all from this step on.
     pub fn truncate(&mut self, step: u32) {
         self.requests.retain(|request| request.step < step);
+        self.losses.retain(|(at, _)| *at < step);
         for request in &mut self.requests {
             request.begun.take_if(|(begun, _)| *begun >= step);
             request.followed_at.take_if(|at| *at >= step);
@@ -69,6 +76,11 @@ impl Origins {
             }
             (_, AnyEvent::Input(_)) => None,
             (_, AnyEvent::Sent | AnyEvent::MessageEnd { .. }) if run.trace().is_periodic(record.id) => None,
+            (_, AnyEvent::MessageEnd { lost: Some(_), .. }) => {
+                let origin = self.inherited(record).or_else(|| self.repeated(run, record));
+                self.losses.extend(origin.map(|_| (step, record.id)));
+                origin
+            }
             _ => self.inherited(record),
         };
         self.of_records.resize(record.id.0 as usize, None);
@@ -86,6 +98,13 @@ impl Origins {
             }
         }
         begun
+    }
+
+    fn repeated(&self, run: &AnyRun, loss: &AnyRecord) -> Option<u32> {
+        let label = |id| run.trace().capsule(id, Lang::En);
+        let (own, mut latest) = (label(loss.id)?, self.losses.iter().rev().take(LOSSES_MAX));
+        let (_, same) = latest.find(|(_, id)| label(*id).as_ref() == Some(&own))?;
+        self.of(*same)
     }
 
     fn inherited(&self, record: &AnyRecord) -> Option<u32> {

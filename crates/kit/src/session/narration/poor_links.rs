@@ -103,14 +103,25 @@ impl Narrator<'_> {
                 say!(lang, "{what}{place} takes about {took}, {how}", "{place}{what}大约需要 {took}，{how}")
             }
             Defect::Lossy { ppm } => {
-                say!(lang, "up to {} % of messages{place} are lost", "{place}消息最多有 {}% 会丢失", percent(ppm))
+                say!(lang, "about {} % of messages{place} are lost", "{place}消息大约有 {}% 会丢失", percent(ppm))
             }
         }
     }
 
     /// A sentence on the worst poor link, if that is bad enough to `mention`.
     pub(super) fn poor_link(self, mention: Mention) -> Option<String> {
-        let worst = poor_places(self.run).into_iter().max_by_key(|(_, defect)| defect.weight());
+        self.worst_of(poor_places(self.run), mention)
+    }
+
+    /// The same, of the links that are slow.
+    pub(super) fn slow_link(self, mention: Mention) -> Option<String> {
+        let mut places = poor_places(self.run);
+        places.retain(|(_, defect)| matches!(defect, Defect::Slow { .. }));
+        self.worst_of(places, mention)
+    }
+
+    fn worst_of(self, places: Vec<(Place, Defect)>, mention: Mention) -> Option<String> {
+        let worst = places.into_iter().max_by_key(|(_, defect)| defect.weight());
         let (place, defect) = worst.filter(|(_, defect)| defect.weight().0 >= mention)?;
         let mut words = self.defect(place, defect);
         words.get_mut(..1).map(str::make_ascii_uppercase);

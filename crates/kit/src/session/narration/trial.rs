@@ -35,8 +35,9 @@ pub(super) enum Served {
 
 /// What a trial has shown.
 pub(super) struct Evidence {
-    /// What the lesson calls the request.
+    /// What the lesson calls the request, and its success.
     pub noun: Text,
+    pub verb: Text,
     /// When the copies set out, and for how long what they show holds.
     pub from: Micros,
     pub span: Micros,
@@ -98,9 +99,9 @@ impl Trial {
     /// A trial from the run's present. `None` if the lesson has no trial request.
     pub fn new(run: &AnyRun) -> Option<Self> {
         let request = run.state.world.trial_request()?;
-        let (noun, from, span) = (request.noun().clone(), run.now, run.span());
+        let ([noun, verb], from, span) = (request.noun_and_verb(), run.now, run.span());
         let waiting = senders(run, &*request).into_iter().rev().collect();
-        let evidence = Evidence { noun, from, span, clients: Vec::new(), obstacle: None };
+        let evidence = Evidence { noun, verb, from, span, clients: Vec::new(), obstacle: None };
         Some(Self { request, start: run.fork(), waiting, attempt: None, evidence })
     }
 

@@ -87,9 +87,14 @@ impl Trials {
         }
     }
 
-    /// Whether the trial found that nobody is served, and the lesson can say why.
+    /// Whether the trial found that nobody is served.
+    pub fn is_stuck(&self) -> bool {
+        self.evidence.as_ref().is_some_and(|it| it.best() == Some(Served::Never))
+    }
+
+    /// Whether the lesson can say why that is.
     pub fn has_obstacle(&self) -> bool {
-        self.evidence.as_ref().is_some_and(|it| it.best() == Some(Served::Never) && it.obstacle.is_some())
+        self.is_stuck() && self.evidence.as_ref().is_some_and(|it| it.obstacle.is_some())
     }
 
     /// Adds to some sentences which clients the trial found unserved, and what stood in their way.
@@ -99,42 +104,35 @@ impl Trials {
             return joined(sentences, self.is_absent.then(|| narrator.poor_link(Mention::Serious)).flatten(), lang);
         };
         let obstacle = evidence.obstacle.as_ref().map(|it| it.get(lang).to_owned());
-        let (span, noun) = (short(evidence.span), evidence.noun.get(lang));
-        let (seen, mention) = match evidence.best() {
-            Some(Served::Never) => {
-                let mention = if obstacle.is_some() { Mention::Serious } else { Mention::Any };
+        let (span, noun, verb) = (short(evidence.span), evidence.noun.get(lang), evidence.verb.get(lang));
+        // The title of a chapter has a link's losses, so only a delay is repeated here, beside the timeout that it exceeds.
+        let is_unexplained = obstacle.is_none() && evidence.best() < Some(Served::Steadily);
+        let link = narrator.slow_link(if is_unexplained { Mention::Any } else { Mention::TooSlow });
+        // A client that the sentences name is one whose trouble they tell.
+        let names = |how| evidence.served(how).map(|id| narrator.name(id));
+        let sides = names(Served::Steadily).next().zip(names(Served::Never).find(|name| !sentences.contains(name)));
+        let seen = match (evidence.best(), sides) {
+            (Some(Served::Never), _) => {
                 let seen = say!(
                     lang,
-                    "In the next {span}, no new {noun} succeeds.",
-                    "接下来的 {span} 内，新的{noun}都不会成功。"
+                    "In the next {span}, no new {noun} {verb}.",
+                    "接下来的 {span} 内，新的{noun}都不会{verb}。"
                 );
-                (Some(joined(seen, obstacle, lang)), mention)
+                Some(joined(seen, obstacle, lang))
             }
-            Some(Served::Sometimes) => (
-                Some(say!(
-                    lang,
-                    "In the next {span}, a new {noun} succeeds only at times.",
-                    "接下来的 {span} 内，新的{noun}只是有时能成功。"
-                )),
-                Mention::Any,
-            ),
-            _ => {
-                // A client that the sentences name is one whose trouble they tell.
-                let names = |how| evidence.served(how).map(|id| narrator.name(id));
-                match names(Served::Steadily).next().zip(names(Served::Never).find(|name| !sentences.contains(name))) {
-                    Some((served, unserved)) => (
-                        Some(say!(
-                            lang,
-                            "In the next {span}, a new {noun} succeeds for {served}, but not for {unserved}.",
-                            "接下来的 {span} 内，{served} 新发起的{noun}会成功，{unserved} 的则不会。"
-                        )),
-                        Mention::Serious,
-                    ),
-                    None => (None, Mention::TooSlow),
-                }
-            }
+            (Some(Served::Sometimes), _) => Some(say!(
+                lang,
+                "In the next {span}, a new {noun} {verb} only at times.",
+                "接下来的 {span} 内，新的{noun}只是有时能{verb}。"
+            )),
+            (_, Some((served, unserved))) => Some(say!(
+                lang,
+                "In the next {span}, a new {noun} {verb} for {served}, but not for {unserved}.",
+                "接下来的 {span} 内，{served} 新发起的{noun}会{verb}，{unserved} 的则不会。"
+            )),
+            _ => None,
         };
-        joined(joined(sentences, seen, lang), narrator.poor_link(mention), lang)
+        joined(joined(sentences, seen, lang), link, lang)
     }
 }
 

@@ -21,8 +21,8 @@ pub enum OutcomesAhead {
     Settle {
         /// It is not in the future if they are final already.
         at: Micros,
-        /// Whether they are then what they are now, apart from counts.
-        are_unchanged: bool,
+        /// If they are then what they are now, apart from counts: for how long that is known.
+        unchanged_for: Option<Micros>,
     },
     /// They do not settle within this time.
     KeepChanging(Micros),
@@ -114,16 +114,16 @@ impl Settling {
     pub fn ahead(&self, present: &Verdicts, now: Micros, horizon: Micros) -> Option<OutcomesAhead> {
         let (from, span) = (now.max(horizon), self.span());
         if now >= horizon && self.stay(present, now)? {
-            return Some(OutcomesAhead::Settle { at: now, are_unchanged: true });
+            return Some(OutcomesAhead::Settle { at: now, unchanged_for: Some(span) });
         }
         for (at, verdicts) in self.readings.iter().filter(|(at, _)| now < *at && *at <= from + span) {
             if self.stay(verdicts, *at)? {
-                return Some(OutcomesAhead::Settle { at: *at, are_unchanged: verdicts == present });
+                return Some(OutcomesAhead::Settle { at: *at, unchanged_for: (verdicts == present).then_some(span) });
             }
         }
         match self.readings.is_empty() {
             // The copies came to their limit before the horizon.
-            true => self.is_exhausted.then_some(OutcomesAhead::Settle { at: horizon, are_unchanged: false }),
+            true => self.is_exhausted.then_some(OutcomesAhead::Settle { at: horizon, unchanged_for: None }),
             false => Some(OutcomesAhead::KeepChanging(span)),
         }
     }

@@ -20,7 +20,8 @@ pub(crate) enum Sign {
 
 /// See [`TrialRequest`].
 pub(crate) trait AnyTrialRequest {
-    fn noun(&self) -> &Text;
+    /// What the request is called, and its success.
+    fn noun_and_verb(&self) -> [Text; 2];
     /// The requests that can be tried in this state, each with its client.
     fn requests(&self, state: &State) -> Vec<(NodeId, Payload)>;
     /// The state is the one after the record's step.
@@ -32,8 +33,8 @@ pub(crate) trait AnyTrialRequest {
 pub(super) struct TypedTrialRequest<L: Taught>(pub TrialRequest<L::P>);
 
 impl<L: Taught> AnyTrialRequest for TypedTrialRequest<L> {
-    fn noun(&self) -> &Text {
-        &self.0.noun
+    fn noun_and_verb(&self) -> [Text; 2] {
+        [self.0.noun.clone(), self.0.verb.clone()]
     }
 
     fn requests(&self, state: &State) -> Vec<(NodeId, Payload)> {

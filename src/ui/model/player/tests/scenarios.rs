@@ -156,5 +156,12 @@ fn one_press_reaches_the_final_outcome_and_a_second_says_that_it_stays() {
     assert!(page.press("outcome").outbox.notices().is_empty());
     let view = page.press("wait").explanation.playground().unwrap();
     assert!(view.is_settled && view.outcomes.as_ref().unwrap()[0].words == "S4 takes over", "{view:?}");
-    assert_eq!(page.press("outcome").outbox.notices()[0].text, PlayStrings::EN.outcome_stays);
+    assert!(page.press("outcome").outbox.notices()[0].text.contains("does not change in the next 10 s"));
+}
+
+#[test]
+fn a_press_on_the_outcome_lets_an_armed_fault_strike_first() {
+    let mut page = Page::open("#/lesson/retry?play=1");
+    let player = page.press("arm 0 3, suggest 0, outcome, frames 60");
+    assert!(player.sandbox.armed_fault().is_none() && player.explanation.playground().unwrap().is_settled);
 }
