@@ -102,7 +102,7 @@ fn consistent_hashing() {
     assert_concludes("consistent-hashing", &[
         ("crash S3", "", 6_000, "R1 counts S3 as failed. S2 must take over"),
         ("request C1 put k2 7", "is written", 2_000, "sent the write again. It was recognised, so k2 was written only once"),
-        ("", "ping", 2_000, "pings in a row"),
+        ("", "ping", 100, "pings in a row"),
         ("partition S3 | S1,S2,S4,S5,R1,C1", "", 6_000, "waits until S3 is back"),
         ("heal all", "", 3_000, "It has joined again, and its keys have moved back. 6 of 6 stored keys can be read"),
     ]);

@@ -89,10 +89,10 @@ pub static CHALLENGES: [Challenge; 5] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: Pattern::note("answered").of("S2"),
+            event: Pattern::answer(None).of("C2"),
             why: (
-                "It was S2 that answered. The goal needs both servers to answer writes, each without the other.",
-                "答复的是 S2。目标要求两台服务器都答复写入，而且各自都不依靠对方。",
+                "One server has answered that write. The goal needs both to answer writes, each without the other.",
+                "有一台服务器答复了这次写入。目标要求两台服务器都答复写入，而且各自都不依靠对方。",
             ),
         }),
         evidence: None,

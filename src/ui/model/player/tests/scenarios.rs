@@ -162,6 +162,6 @@ fn one_press_reaches_the_final_outcome_and_a_second_says_that_it_stays() {
 #[test]
 fn a_press_on_the_outcome_lets_an_armed_fault_strike_first() {
     let mut page = Page::open("#/lesson/retry?play=1");
-    let player = page.press("arm 0 3, suggest 0, outcome, frames 60");
+    let player = page.press("arm 0 3, suggest 1, outcome, frames 60");
     assert!(player.sandbox.armed_fault().is_none() && player.explanation.playground().unwrap().is_settled);
 }
