@@ -30,12 +30,13 @@ export default {
     await page.locator('.challenge[data-playing=true]').waitFor();
     await visit.skipTo(RESTS);
     await tap(page.locator(FORWARD));
-    await tap(page.locator(FORWARD));
     await page.reload();
     await tap(visit.button('Drop a message…'));
     await tap(page.locator('.message.named [data-pick]'));
-    for (let press = 0; press < 4; press++) await tap(page.locator(FORWARD));
+    for (let press = 0; press < 2; press++) await tap(page.locator(FORWARD));
     await heading(page, 'You broke it');
+    assert.match(await page.innerText('[data-state=parted]'), /payments charged 1\s+≠\s+charges 2/);
+    assert.match(await page.locator('.stage--harmed .named').textContent(), /Service/);
     assert.match(await page.innerText('.challenge__score'), /in 2 moves\. The best known is 2\./);
     await visit.skip(2_000);
     assert.match(await page.textContent('#announcer'), /Solved: One payment is charged twice/);
@@ -43,7 +44,7 @@ export default {
 
     await tap(visit.button('Try my moves on the fix'));
     await heading(page, 'The fix held');
-    assert.match(await page.innerText('.challenge__text'), /recognises request 1 of C1 by its key/);
+    assert.match(await page.innerText('.challenge__text'), /recognises request 1 of the client by its key.*The price\. /s);
     await tap(visit.button('Try to break it'));
     await heading(page, 'With a key: try to break it');
     await page.getByRole('link', { name: 'Challenges' }).tap();
@@ -69,16 +70,16 @@ export default {
     await press('Enter');
     assert.match(await page.innerText(':focus'), /两次票/);
     await page.locator(FORWARD).focus();
-    await press('Enter', 'Shift+Tab', 'Shift+Tab', 'Enter');
+    await press('Enter', 'Shift+Tab', 'Shift+Tab', 'Shift+Tab', 'Enter');
     assert.deepEqual(await findings(page), []);
-    await press('Escape', 'Shift+Tab', 'Shift+Tab', 'Enter', 'Tab', 'Enter', 'Shift+Tab', 'Shift+Tab');
+    await press('Escape', 'Shift+Tab', 'Shift+Tab', 'Shift+Tab', 'Enter', 'Tab', 'Enter', 'Shift+Tab', 'Shift+Tab', 'Shift+Tab');
     assert.equal(await page.innerText(':focus'), '重启 S2');
-    await press('Enter', 'Tab', 'Tab', 'Enter', 'Enter', 'Enter', 'Enter');
+    await press('Enter', 'Tab', 'Tab', 'Tab', 'Enter', 'Enter', 'Enter');
     assert.equal(await page.innerText('h1:focus'), '你把它弄坏了');
     await page.getByRole('alert').filter({ hasText: '拒绝保存' }).waitFor();
   },
 
-  async 'a small phone shows the stage, the goal and at most 11 controls of each, and a shared solution solves nothing'(visits) {
+  async 'a small phone shows the stage, the harm, the goal and at most 11 controls of each, and a shared solution solves nothing'(visits) {
     const visit = await visits.visit({ ...PHONE, height: 664, calm: true, path: '#/challenges' });
     const { page } = visit;
     for (const hash of SOLVED) {
@@ -86,7 +87,7 @@ export default {
       await heading(page, 'Solved');
       await visit.button('Try it yourself').press('Enter');
       await page.locator('[data-role=goal]').waitFor();
-      for (const part of ['.challenge > .stage', '[data-role=goal]', '.challenge__tools .btn', FORWARD]) {
+      for (const part of ['.challenge > .stage', '[data-role=harm]', '[data-role=goal]', '.challenge__tools .btn', FORWARD]) {
         assert.ok(await visit.inView(part), `${hash}: ${part}`);
       }
       assert.ok((await controlCount(page)) <= CONTROLS_MAX, hash);

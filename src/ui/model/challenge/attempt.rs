@@ -20,6 +20,8 @@ const EVIDENCE_LEGS_MAX: usize = 12;
 /// How long the way to an event is shown, and then the way of its messages to the middle of their links.
 const TO_EVENT_MS: f64 = 500.0;
 const TO_MIDDLE_MS: f64 = 400.0;
+/// *Go on* shows its events faster if they would take longer than this.
+const GO_ON_MS_MAX: f64 = 3_500.0;
 /// How long a fixed span is shown: this much for each of its seconds, within the two limits.
 const WAIT_MS_PER_S: f64 = 900.0;
 const WAIT_MS_MIN: f64 = 700.0;
@@ -71,7 +73,7 @@ pub(super) fn stop_at_goal(run: &mut dyn Session, challenge: &Challenge) -> bool
     true
 }
 
-fn goal_step(run: &dyn Session, challenge: &Challenge) -> Option<u32> {
+pub(super) fn goal_step(run: &dyn Session, challenge: &Challenge) -> Option<u32> {
     let solved = run.tasks().iter().find(|it| it.id == challenge.task)?.solved;
     solved.filter(|step| challenge.is_win.is_none_or(|is_win| is_win(run, *step)))
 }
@@ -172,8 +174,12 @@ impl Attempt {
         self.run.status().now - self.start_at()
     }
 
+    fn situation(&self, lang: Lang) -> Situation<'_> {
+        Situation { run: self.run(), picture: &self.challenge.picture, moves: &self.moves, lang }
+    }
+
     pub fn buttons(&self, lang: Lang) -> Vec<ToolButton> {
-        let situation = Situation { run: self.run(), picture: &self.challenge.picture, moves: &self.moves, lang };
+        let situation = self.situation(lang);
         self.challenge.tools.iter().enumerate().map(|(index, tool)| situation.button(index, tool)).collect()
     }
 
@@ -251,15 +257,53 @@ impl Attempt {
     }
 
     /// Plays to the next event, or one step of time. `None` if no event comes within the [`HORIZON`].
-    pub fn forward(&mut self) -> Option<Playback> {
+    pub fn step(&mut self) -> Option<Playback> {
         match self.challenge.pace.step {
             Some(span) => self.wait(span),
             None => Some(self.legs_to_event()).filter(|legs| !legs.is_empty()).map(|legs| self.play(legs)),
         }
     }
 
+    /// Plays to the next moment at which a choice matters, or to the last event if none comes soon. `None` if no event does.
+    pub fn go_on(&mut self) -> Option<Playback> {
+        let (times, stop) = self.times_to_choice();
+        let pace = self.challenge.pace;
+        if pace.step.is_some() {
+            return self.wait(stop.map_or(pace.span_max, |at| at - self.run.status().now));
+        }
+        let real_ms = TO_EVENT_MS.min(GO_ON_MS_MAX / times.len() as f64);
+        let legs = Vec::from_iter(times.into_iter().map(|until| Leg { until, real_ms }));
+        // The only event may lie beyond the span, as when a lease expires.
+        if legs.is_empty() { self.step() } else { Some(self.play(legs)) }
+    }
+
+    /// The times of the events up to the next choice, and that choice's time if one comes. It runs a copy ahead.
+    fn times_to_choice(&self) -> (Vec<Micros>, Option<Micros>) {
+        let Challenge { picture, pace, .. } = self.challenge;
+        let (mut copy, end, mut times) = (fork(self.run()), self.run.status().now + pace.span_max, Vec::new());
+        let can_strike = !self.situation(Lang::En).has_lasting_fault(self.challenge.tools);
+        let stops = Vec::from_iter(pace.results.iter().chain(pace.openings.iter().filter(|_| can_strike)));
+        let steps_before = picture.present_steps(self.run(), self.system);
+        // A crowd's events are too many to read, and the run stops at the goal anyway.
+        while pace.step.is_none() || !stops.is_empty() {
+            let status = copy.status();
+            let Some(at) = status.next_at.filter(|at| *at <= end && copy.step()) else { break };
+            let events = events::since(&*copy, status.step, picture);
+            let is_choice = stops.iter().any(|stop| events::find(&*copy, &events, **stop).is_some())
+                || can_strike && picture.present_steps(&*copy, self.system) != steps_before
+                || goal_step(&*copy, self.challenge).is_some();
+            if (is_choice || !events.is_empty()) && times.last() != Some(&at) {
+                times.push(at);
+            }
+            if is_choice {
+                return (times, Some(at));
+            }
+        }
+        (times, None)
+    }
+
     /// `None` if the run has reached its limit.
-    pub fn wait(&mut self, span: Micros) -> Option<Playback> {
+    fn wait(&mut self, span: Micros) -> Option<Playback> {
         let status = self.run.status();
         let real_ms = (WAIT_MS_PER_S * span.0 as f64 / 1e6).clamp(WAIT_MS_MIN, WAIT_MS_MAX);
         (!status.at_limit).then(|| self.play(vec![Leg { until: status.now + span, real_ms }]))

@@ -81,6 +81,8 @@ pub struct Pattern {
 enum What {
     /// Its name, and a part of its values in JSON.
     Note(&'static str, &'static str),
+    /// Any message is sent.
+    Sending,
     /// A message with these letters arrives.
     Arrival(&'static str),
     /// A request is answered, with this meaning if one is given.
@@ -88,6 +90,9 @@ enum What {
 }
 
 impl Pattern {
+    pub const SENDING: Self = Self { what: What::Sending, node: "" };
+    pub const ANSWER: Self = Self::answer(None);
+
     pub const fn note(name: &'static str) -> Self {
         Self::note_with(name, "")
     }
@@ -115,6 +120,7 @@ impl Pattern {
                 let (name, values) = note_values(run, record)?;
                 (node, name == wanted && values.contains(part))
             }
+            (What::Sending, Told::Sent(from, ..)) => (from, true),
             (What::Arrival(letters), Told::Delivered(from, ..)) => (from, reader.letters(record)? == letters),
             (What::Answer(meaning), Told::Replied(node, Some(_))) => {
                 (node, meaning.is_none() || reader.returned(record) == meaning)

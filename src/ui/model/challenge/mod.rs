@@ -7,7 +7,9 @@ pub mod address;
 pub mod attempt;
 mod events;
 pub mod fix;
+pub mod harm;
 pub mod list;
+pub mod names;
 pub mod picture;
 pub mod playback;
 pub mod progress;
@@ -21,6 +23,7 @@ use crate::i18n::Lang;
 use crate::session::Session;
 use crate::sim::Micros;
 use events::Pattern;
+use harm::{Harm, Reading};
 use picture::Picture;
 use terms::Term;
 use tools::Tool;
@@ -47,11 +50,10 @@ pub struct Challenge {
     pub title: Words,
     /// What the system does, and what is weak about it.
     pub system: Words,
-    /// The terms of its stage and its events that `system` does not define. Those that come first are shown first.
+    /// The terms of its events that `system` does not define. Those that come first are shown first.
     pub terms: &'static [Term],
     pub goal: Words,
-    /// The indexes of the task's conditions that are shown below the goal.
-    pub conditions: &'static [usize],
+    pub harm: fn(Reading) -> Harm,
     /// A question, and then what to do.
     pub hints: [Words; 2],
     pub near_miss: Option<NearMiss>,
@@ -80,24 +82,31 @@ impl Challenge {
     }
 }
 
-/// How the learner lets time pass.
-#[derive(Copy, Clone, PartialEq)]
+/// How the learner lets time pass. *Go on* plays to the next moment at which a choice matters, and *One step* less far.
+#[derive(Copy, Clone)]
 pub struct Pace {
-    /// The span of one press, where events are too many to go through. Without it, a press plays to the next event.
+    /// The span of one step, where events are too many to go through. Without it, a step plays to the next event.
     pub step: Option<Micros>,
-    /// The span of a second button, for long waits.
-    pub long_wait: Option<Micros>,
+    /// The most time that *Go on* lets pass.
+    pub span_max: Micros,
+    /// The events at which it stops.
+    pub results: &'static [Pattern],
+    /// Those at which it stops only while no fault of the learner's lasts, because they are the moments for one. A node's
+    /// next step in its program is such a moment too.
+    pub openings: &'static [Pattern],
 }
 
 impl Pace {
-    pub const EVENTS: Self = Self { step: None, long_wait: None };
-
-    pub const fn steps_of_ms(ms: u64) -> Self {
-        Self { step: Some(Micros::from_ms(ms)), long_wait: None }
+    pub const fn stopping_at(results: &'static [Pattern]) -> Self {
+        Self { step: None, span_max: Micros::from_s(12), results, openings: &[] }
     }
 
-    pub const fn or_wait_s(self, seconds: u64) -> Self {
-        Self { long_wait: Some(Micros::from_s(seconds)), ..self }
+    pub const fn and_before_a_fault_at(self, openings: &'static [Pattern]) -> Self {
+        Self { openings, ..self }
+    }
+
+    pub const fn in_spans(self, step: Micros, span_max: Micros) -> Self {
+        Self { step: Some(step), span_max, ..self }
     }
 }
 

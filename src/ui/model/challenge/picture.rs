@@ -1,9 +1,10 @@
 //! What a challenge draws: some of the lesson's nodes, some of their facts, and in a race their steps.
 
+use super::names::PlainNames;
 use super::{System, Words, in_lang};
 use crate::i18n::Lang;
 use crate::scene::{Fact, Form, Piece, Scene, Spot, Tint, Zone};
-use crate::session::Session;
+use crate::session::{Outcome, Session};
 use crate::sim::{Micros, NodeId};
 use crate::ui::model::thing::Thing;
 use kit::board::Staging;
@@ -19,6 +20,8 @@ const MARGINS_PX: f64 = 30.0;
 const LONE_WIDTH_PX: f64 = 190.0;
 /// Of more links than this, only those that are used or cut are drawn.
 const LINKS_MAX: usize = 7;
+/// How many of the latest requests are searched for a client's.
+const REQUESTS_MAX: usize = 20;
 /// The part of the stage's height that a crowd takes.
 const CROWD_HEIGHT: f64 = 0.12;
 
@@ -45,6 +48,8 @@ pub struct PlateRows {
     label: Option<Words>,
     /// Whether the node's role is shown, such as "leader".
     has_role: bool,
+    /// Whether it shows the answer to the client's latest request.
+    has_answer: bool,
     steps: &'static [Step],
     /// Whether the repaired system takes the last two steps in the other order.
     fix_swaps_steps: bool,
@@ -59,7 +64,11 @@ pub struct Step {
 
 impl PlateRows {
     pub const fn of(nodes: &'static str, facts: &'static [&'static str]) -> Self {
-        Self { nodes, facts, label: None, has_role: false, steps: &[], fix_swaps_steps: false }
+        Self { nodes, facts, label: None, has_role: false, has_answer: false, steps: &[], fix_swaps_steps: false }
+    }
+
+    pub const fn of_clients(nodes: &'static str) -> Self {
+        Self { has_answer: true, ..Self::of(nodes, &[]) }
     }
 
     pub const fn labelled(self, label: Words) -> Self {
@@ -79,7 +88,7 @@ impl PlateRows {
     }
 
     fn count(&self) -> usize {
-        self.facts.len() + self.steps.len()
+        self.facts.len() + self.steps.len() + usize::from(self.has_answer)
     }
 
     /// The steps in their order, and the index of the present one.
@@ -177,12 +186,30 @@ impl Picture {
                 fact.value.truncate(1);
             }
             plate.facts.splice(0..0, rows.step_rows(reader, *id, system, lang));
+            plate.facts.extend(rows.has_answer.then(|| self.answer_row(run, *id, lang)));
             if !rows.has_role {
                 node.glance.role.clear();
             }
         }
         staging.zones = self.zones(&staging, lang);
+        let names = PlainNames::of(run, self, lang);
+        for (node, plate) in staging.scene.nodes.iter_mut().zip(&mut staging.plates).filter(|it| names.has(&it.0.name))
+        {
+            node.name = core::mem::take(&mut plate.kind.noun).to_owned();
+        }
         Drawing { staging, nodes }
+    }
+
+    fn answer_row(&self, run: &dyn Session, client: NodeId, lang: Lang) -> Fact {
+        let latest = run.history(REQUESTS_MAX, lang).into_iter().rfind(|it| it.client == client);
+        let answer = match latest.map(|it| it.outcome) {
+            // The rest of a long answer gives its reasons, which the caption has.
+            Some(Outcome::Answered(reply)) => reply.split([':', '：']).next().unwrap_or_default().to_owned(),
+            Some(Outcome::Unknown) => lang.pick("gave up", "已放弃").to_owned(),
+            Some(Outcome::Pending) => lang.pick("waits", "在等待").to_owned(),
+            None => lang.pick("no request", "没有请求").to_owned(),
+        };
+        Fact::words("answer", "", answer)
     }
 
     fn zones(&self, staging: &Staging, lang: Lang) -> Vec<Zone> {

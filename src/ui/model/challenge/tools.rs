@@ -115,12 +115,21 @@ pub struct Situation<'a> {
     pub lang: Lang,
 }
 
-impl Situation<'_> {
-    pub fn button(self, index: usize, tool: &Tool) -> ToolButton {
+impl<'a> Situation<'a> {
+    /// The targets of a tool's uses that have not been repaired.
+    fn unrepaired(self, index: usize) -> Vec<&'a str> {
         let own = || self.moves.iter().enumerate().filter(|(_, it)| it.tool == index);
         let lasting = own()
             .filter(|(at, it)| !it.is_repair && own().all(|(later, other)| later <= *at || other.target != it.target));
-        let lasting = Vec::from_iter(lasting.map(|(_, it)| it.target.as_str()));
+        lasting.map(|(_, it)| it.target.as_str()).collect()
+    }
+
+    pub fn has_lasting_fault(self, tools: &[Tool]) -> bool {
+        tools.iter().enumerate().any(|(index, tool)| tool.repair.is_some() && !self.unrepaired(index).is_empty())
+    }
+
+    pub fn button(self, index: usize, tool: &Tool) -> ToolButton {
+        let lasting = self.unrepaired(index);
         let repair = |target: &&str| {
             let (name, act) = tool.repair?;
             let what = Move { tool: index, target: (*target).to_owned(), is_repair: true };

@@ -10,6 +10,8 @@ use crate::ui::browser::settings::Prefs;
 use crate::ui::browser::site_url;
 use crate::ui::model::challenge::attempt::{Attempt, Refusal};
 use crate::ui::model::challenge::fix::Replay;
+use crate::ui::model::challenge::harm::Harm;
+use crate::ui::model::challenge::names::PlainNames;
 use crate::ui::model::challenge::picture::on_stage;
 use crate::ui::model::challenge::playback::Playback;
 use crate::ui::model::challenge::tools::Offer;
@@ -54,8 +56,8 @@ pub enum Msg {
     Cancel,
     /// A press on buttons that have only just appeared.
     EarlyPress,
-    Forward,
-    Wait(Micros),
+    GoOn,
+    Step,
     Undo,
     Hint,
     Begin(System),
@@ -88,6 +90,8 @@ pub struct Controller {
     /// False for a solution that came with a link, unless this reader has solved the challenge.
     pub is_own: bool,
     pub staging: Rc<Staging>,
+    pub harm: Harm,
+    pub names: PlainNames,
     /// The run's id of each node on the stage.
     pub nodes: Vec<NodeId>,
     pub painter: Painter,
@@ -108,6 +112,8 @@ impl Component for Controller {
         let attempt = shared.and_then(Result::ok).unwrap_or_else(|| Attempt::new(challenge, System::Flawed, opening));
         let mut page = Self {
             is_own: !attempt.is_solved() || progress().moves(&challenge.id()).is_some(),
+            names: PlainNames::of(attempt.run(), &challenge.picture, ctx.props().prefs.lang()),
+            harm: Harm::default(),
             attempt,
             replay: None,
             playback: None,
@@ -132,6 +138,7 @@ impl Component for Controller {
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         self.choices.clear();
+        self.names = PlainNames::of(self.attempt.run(), &self.attempt.challenge.picture, ctx.props().prefs.lang());
         self.draw(ctx.props().prefs.lang());
         true
     }
@@ -182,12 +189,12 @@ impl Controller {
             Msg::Pick(_) if self.attempt.is_solved() => {}
             Msg::Pick(pick) => self.choose(String::new(), self.offers_on(pick, lang)),
             Msg::Make(offer) => self.make(&offer),
-            Msg::Forward => {
-                let playback = self.attempt.forward();
+            Msg::GoOn => {
+                let playback = self.attempt.go_on();
                 self.play_on(playback);
             }
-            Msg::Wait(span) => {
-                let playback = self.attempt.wait(span);
+            Msg::Step => {
+                let playback = self.attempt.step();
                 self.play_on(playback);
             }
             Msg::Undo => {
@@ -299,6 +306,7 @@ impl Controller {
     fn draw(&mut self, lang: Lang) {
         let system = if self.replay.is_some() { System::Repaired } else { self.attempt.system };
         let drawing = self.attempt.challenge.picture.draw(self.shown(), system, LINGER, lang);
+        self.harm = Harm::of(self.attempt.challenge, self.shown(), lang);
         self.painter.set_now(self.shown().status().now);
         (self.staging, self.nodes) = (Rc::new(drawing.staging), drawing.nodes);
     }

@@ -85,8 +85,8 @@ impl Controller {
                 <p class="challenge__score">{ &score }</p>
                 { announcement(say!(lang, "Solved: {score}", "已完成：{score}")) }
                 { self.warning(ctx) }
-                <p>{ in_lang(challenge.flaw, lang) }</p>
-                <p><b>{ question }</b>{ in_lang(challenge.remedy, lang) }</p>
+                <p>{ self.plain(challenge.flaw, lang) }</p>
+                <p><b>{ question }</b>{ self.plain(challenge.remedy, lang) }</p>
             </>
         }
     }
@@ -97,7 +97,7 @@ impl Controller {
             let result = in_lang(fix.results[usize::from(!is_broken)], lang);
             html! { <p data-good={(!is_broken).to_string()}>{ in_lang(name, lang) }{ " " }<strong>{ result }</strong></p> }
         };
-        let account = replay.sentences(lang).join(lang.pick(" ", ""));
+        let account = self.names.apply(&replay.sentences(lang).join(lang.pick(" ", "")));
         let (name, result) = (in_lang(fix.names[1], lang), in_lang(fix.results[usize::from(!replay.is_broken)], lang));
         html! {
             <>

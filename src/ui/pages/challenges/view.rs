@@ -4,11 +4,13 @@ use super::controller::{Controller, Msg, Warning};
 use crate::i18n::{Lang, say};
 use crate::scene::{Point, decimal};
 use crate::session::short;
+use crate::sim::NodeId;
 use crate::ui::browser::settings::Prefs;
 use crate::ui::model::challenge::attempt::{HORIZON, Refusal};
+use crate::ui::model::challenge::harm::Figure;
 use crate::ui::model::challenge::picture::on_stage;
-use crate::ui::model::challenge::terms::{self, Term};
-use crate::ui::model::challenge::{System, in_lang, list};
+use crate::ui::model::challenge::terms;
+use crate::ui::model::challenge::{System, Words, in_lang, list};
 use crate::ui::model::route::{CHALLENGES, LessonRoute};
 use crate::ui::site::bar::{language_button, theme_button};
 use crate::ui::stage::terms::Named;
@@ -16,7 +18,6 @@ use crate::ui::stage::{Pick, Stage};
 use crate::ui::widgets::dropdown::Dropdown;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::live_region::Live;
-use kit::session::Playable;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -46,7 +47,8 @@ impl Controller {
             let target = it.target_dyn_into::<Element>();
             target.filter(|it| it.class_name() == "challenge__buttons").map(|_| Msg::EarlyPress)
         });
-        let (news, is_stuck) = (self.news(prefs.lang()), self.warning == Some(Warning::NothingHappens));
+        let (news, is_stuck) =
+            (self.names.apply(&self.news(prefs.lang())), self.warning == Some(Warning::NothingHappens));
         let style = format!("--stage:{}px", self.attempt.challenge.picture.height_px());
         html! {
             <>
@@ -57,9 +59,10 @@ impl Controller {
                     <div class="challenge__text" tabindex="-1">{ text }</div>
                     <div class="challenge__buttons" key={is_over.to_string()} data-odd={self.is_odd_wait.then_some("")} {onpointerdown}>{ buttons }</div>
                     { self.stage(ctx) }
+                    { self.harm_line(prefs.lang()) }
                     <div class="challenge__news">
                         <p data-asks={is_stuck.then_some("")}>{ &news }</p>
-                        { self.definitions(&news, prefs.lang()) }
+                        { self.definition(&news, prefs.lang()) }
                     </div>
                     <Live text={news.clone()} />
                 </main>
@@ -100,12 +103,30 @@ impl Controller {
                 Pick::Message(id) => named.messages.push(id),
             }
         }
+        let harmed = self.shown().nodes().into_iter().filter(|(_, name, _)| self.harm.harmed.contains(name));
+        let harmed = Vec::from_iter(harmed.filter_map(|(id, ..)| self.nodes.iter().position(|it| *it == id)));
+        let shows_harm = self.choices.is_empty() && !harmed.is_empty();
+        named.nodes.extend(harmed.into_iter().filter(|_| shows_harm).map(|index| NodeId(index as u16)));
         let resting = self.playback.is_none().then(|| self.shown().status().now);
         html! {
-            <div class="stage" translate="no">
+            <div class={classes!("stage", shows_harm.then_some("stage--harmed"))} translate="no">
                 <Stage staging={self.staging.clone()} {resting} lang={ctx.props().prefs.lang()} painter={self.painter.clone()}
                     {named} reference_size={REFERENCE_SIZE} on_pick={self.on_pick(ctx)} />
             </div>
+        }
+    }
+
+    /// Promise beside fact. It is red once they have parted, and green once the fix has kept them together.
+    fn harm_line(&self, lang: Lang) -> Html {
+        let has_held = self.replay.as_ref().is_some_and(|replay| !replay.is_broken) && self.playback.is_none();
+        let state = if self.harm.has_parted() { Some("parted") } else { has_held.then_some("held") };
+        let figure = |(label, value): &Figure| html! { <span>{ label }{ " " }<b>{ value }</b></span> };
+        html! {
+            <p class="challenge__harm" data-role="harm" data-state={state}>
+                { figure(&self.harm.promise) }
+                if self.harm.has_parted() { <b role="img" aria-label={lang.pick("but", "但是")}>{ "≠" }</b> } else { { " " } }
+                { figure(&self.harm.fact) }
+            </p>
         }
     }
 
@@ -141,13 +162,18 @@ impl Controller {
         if news.is_empty() && !self.attempt.is_solved() { standstill() } else { news }
     }
 
-    /// What the technical terms on the screen mean.
-    fn definitions(&self, news: &str, lang: Lang) -> Option<Html> {
+    /// What a technical term of the caption means.
+    fn definition(&self, news: &str, lang: Lang) -> Option<Html> {
         let verdict = self.replay.iter().flat_map(|replay| replay.sentences(lang));
         let sentences = Vec::from_iter(verdict.chain([news.to_owned()])).join(" ");
-        let terms = terms::on_screen(self.attempt.challenge.terms, &sentences, &self.staging, lang);
-        let entry = |term: &&Term| html! { <div><dt>{ in_lang(term.word, lang) }</dt><dd>{ in_lang(term.meaning, lang) }</dd></div> };
-        (self.playback.is_none() && !terms.is_empty()).then(|| html! { <dl>{ for terms.iter().map(entry) }</dl> })
+        let term =
+            terms::first_in(self.attempt.challenge.terms, &sentences, lang).filter(|_| self.playback.is_none())?;
+        Some(html! { <dl><dt>{ in_lang(term.word, lang) }</dt><dd>{ self.plain(term.meaning, lang) }</dd></dl> })
+    }
+
+    /// One of the challenge's texts, with the plain names of its nodes.
+    pub fn plain(&self, words: Words, lang: Lang) -> String {
+        self.names.apply(in_lang(words, lang))
     }
 
     fn text(&self, ctx: &Context<Self>) -> Html {
@@ -155,8 +181,6 @@ impl Controller {
         let fix = challenge.fix.as_ref().filter(|_| self.attempt.system == System::Repaired);
         let hints = challenge.hints.iter().take(self.hint_count).filter(|_| fix.is_none());
         let near_miss = self.attempt.near_miss().filter(|_| self.playback.is_none());
-        let conditions = self.shown().conditions(challenge.task, lang);
-        let conditions = challenge.conditions.iter().filter_map(|index| conditions.get(*index));
         let hint_label = [lang.pick("Hint", "提示"), lang.pick("What to do", "怎么做")].get(self.hint_count).copied();
         html! {
             <>
@@ -164,24 +188,16 @@ impl Controller {
                     if let Some(fix) = fix { { say!(lang, "{}: try to break it", "{}：试着弄坏它", in_lang(fix.names[1], lang)) } }
                     else { { in_lang(challenge.title, lang) } }
                 </h1>
-                <p>{ in_lang(fix.map_or(challenge.system, |fix| fix.system), lang) }</p>
+                <p>{ self.plain(fix.map_or(challenge.system, |fix| fix.system), lang) }</p>
                 <div class="challenge__remarks">
                     { self.warning(ctx) }
-                    <>{ for hints.map(|hint| html! { <p class="challenge__hint" tabindex="-1">{ in_lang(*hint, lang) }</p> }) }</>
-                    if let Some(why) = near_miss { <div class="challenge__miss" role="alert">{ in_lang(why, lang) }</div> }
+                    <>{ for hints.map(|hint| html! { <p class="challenge__hint" tabindex="-1">{ self.plain(*hint, lang) }</p> }) }</>
+                    if let Some(why) = near_miss { <div class="challenge__miss" role="alert">{ self.plain(why, lang) }</div> }
                 </div>
                 <div class="challenge__goal" data-role="goal">
                     <p><b>{ lang.pick("Goal: ", "目标：") }</b>{ in_lang(challenge.goal, lang) }</p>
                     if let Some(label) = hint_label.filter(|_| fix.is_none()) {
                         { button("hint", "btn btn--link", label.into(), Some(ctx.link().callback(|_| Msg::Hint))) }
-                    }
-                    if !challenge.conditions.is_empty() {
-                        <ul>{ for conditions.map(|it| html! {
-                            <li data-met={it.is_met.to_string()}>
-                                <span class="unseen">{ if it.is_met { lang.pick("done: ", "已达成：") } else { lang.pick("not yet: ", "未达成：") } }</span>
-                                { &it.words }
-                            </li>
-                        }) }</ul>
                     }
                 </div>
             </>
@@ -216,7 +232,7 @@ impl Controller {
                 button(
                     "target",
                     "btn",
-                    offer.label.clone().into(),
+                    self.names.apply(&offer.label).into(),
                     Some(scope.callback(move |_| Msg::Make(offer.clone()))),
                 )
             });
@@ -230,17 +246,18 @@ impl Controller {
         }
         let tools = self.attempt.buttons(lang).into_iter().enumerate().map(|(index, tool)| {
             let on = (!tool.offers.is_empty()).then(|| scope.callback(move |_| Msg::Tool(index)));
-            button("tool", "btn", tool.label.into(), on)
+            button("tool", "btn", self.names.apply(&tool.label).into(), on)
         });
-        let wait = |span| say!(lang, "Wait {}", "等 {}", short(span));
-        let forward = pace.step.map_or_else(|| say!(lang, "Next event", "下一个事件"), wait);
+        let step = pace
+            .step
+            .map_or_else(|| say!(lang, "One step", "走一步"), |span| say!(lang, "Wait {}", "等 {}", short(span)));
         html! {
             <>
                 <div class="challenge__tools" role="group" aria-label={lang.pick("Your moves", "你的操作")}>{ for tools }</div>
                 <div class="challenge__clock">
                     { button("undo", "btn", lang.pick("Undo", "撤销").into(), self.attempt.can_undo().then(|| scope.callback(|_| Msg::Undo))) }
-                    { pace.long_wait.map(|span| button("wait", "btn", wait(span).into(), Some(scope.callback(move |_| Msg::Wait(span))))) }
-                    { button("forward", "btn btn--primary", html! { <>{ forward }{ icon(Sign::Play) }</> }, Some(scope.callback(|_| Msg::Forward))) }
+                    { button("step", "btn", step.into(), Some(scope.callback(|_| Msg::Step))) }
+                    { button("forward", "btn btn--primary", html! { <>{ lang.pick("Go on", "继续") }{ icon(Sign::Play) }</> }, Some(scope.callback(|_| Msg::GoOn))) }
                 </div>
             </>
         }

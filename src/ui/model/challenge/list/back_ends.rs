@@ -1,5 +1,6 @@
 //! Challenges on counters, databases, load balancers and retries.
 
+use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -20,14 +21,14 @@ pub static CHALLENGES: [Challenge; 4] = [
         picture: Picture::new(
             &["C1 C2", "R1 R2"],
             130.0,
-            &[PlateRows::of("R", &["value"]).with_role(), PlateRows::of("C", &["errand"])],
+            &[PlateRows::of("R", &["value"]).with_role(), PlateRows::of_clients("C")],
         ),
         tools: &[
             Tool::new(("Add 1 at R1", "在 R1 加 1"), "request C1 add 1"),
             Tool::new(("Add 3 at R2", "在 R2 加 3"), "request C2 add 3"),
             Tool::crash(("Crash a replica", "让副本崩溃"), "R1 R2"),
         ],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::note("learned")]),
         best_moves: 2,
         title: ("Lose an addition", "弄丢一次加法"),
         system: (
@@ -39,7 +40,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             ("the message in which a replica tells its total", "副本用来告知自己总数的消息"),
         )],
         goal: ("An addition is missing from the total", "总数里少了一次加法"),
-        conditions: &[],
+        harm: harms::lost_addition,
         hints: [
             (
                 "When does the newer total lack something that the older one has?",
@@ -82,31 +83,21 @@ pub static CHALLENGES: [Challenge; 4] = [
         task: "overdraw",
         settings: "",
         start: "0s latency all fixed 50ms",
-        picture: Picture::new(
-            &["C1 C2", "DB"],
-            165.0,
-            &[PlateRows::of("DB", &["x", "y"]), PlateRows::of("C", &["state"])],
-        ),
+        picture: Picture::new(&["C1 C2", "DB"], 165.0, &[PlateRows::of("DB", &["x", "y"]), PlateRows::of_clients("C")]),
         tools: &[
             Tool::new(("C1 takes 90 from x", "C1 从 x 取 90"), "request C1 withdraw x 90"),
             Tool::new(("C2 takes 90 from y", "C2 从 y 取 90"), "request C2 withdraw y 90"),
         ],
-        pace: Pace::EVENTS.or_wait_s(1),
+        pace: Pace::stopping_at(&[Pattern::ANSWER]),
         best_moves: 2,
         title: ("Overdraw the accounts", "让账户透支"),
         system: (
             "A client reads the accounts x and y, and withdraws if together they cover the sum. This database lets others change an account once it has been read.",
             "客户端先读取账户 x 和 y，两者之和够用才取款。账户一经读完，这个数据库就允许别人修改它。",
         ),
-        terms: &[
-            Term::new(("commit", "提交"), ("to make a transaction final", "让事务最终生效")),
-            Term::new(
-                ("transaction", "事务"),
-                ("one client's reads and changes, taken as a whole", "一个客户端的一组读取和修改，算作一个整体"),
-            ),
-        ],
+        terms: &[Term::new(("commit", "提交"), ("to make a transaction final", "让事务最终生效"))],
         goal: ("The two accounts together fall below zero", "两个账户之和小于零"),
-        conditions: &[],
+        harm: harms::overdraft,
         hints: [
             (
                 "What must the second client read, to believe that the money is there?",
@@ -165,7 +156,7 @@ pub static CHALLENGES: [Challenge; 4] = [
                 .on(SERVERS)
                 .repaired_by(MAKE_HEALTHY, "lie {0} none"),
         ],
-        pace: Pace::steps_of_ms(1_000).or_wait_s(5),
+        pace: Pace::stopping_at(&[]).in_spans(Micros::from_ms(1_000), Micros::from_s(10)),
         best_moves: 1,
         title: ("The broken server wins", "坏掉的服务器赢了"),
         system: (
@@ -175,13 +166,9 @@ pub static CHALLENGES: [Challenge; 4] = [
         terms: &[
             Term::new(("probe", "探测"), ("the balancer's message “alive?”", "均衡器询问服务器是否还活着的消息")),
             Term::new(("eject", "摘除"), ("to leave a server out for a while", "暂时不再给某台服务器请求")),
-            Term::new(
-                ("share", "份额"),
-                ("a server's part of the latest requests", "一台服务器在最近的请求中所占的比例"),
-            ),
         ],
         goal: ("One server gets a third of the load", "一台服务器承担三分之一的请求"),
-        conditions: &[2],
+        harm: harms::captured_load,
         hints: [
             ("Which fault makes a server look idle?", "哪种故障会让服务器显得很空闲？"),
             ("Cause errors at one server, and let about ten seconds pass.", "让一台服务器报错，然后等大约十秒。"),
@@ -224,7 +211,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             Tool::new(("Send one more payment", "再发一笔付款"), "request C1 pay 5"),
             Tool::crash(("Crash the service", "让服务崩溃"), "S"),
         ],
-        pace: Pace::steps_of_ms(1_000).or_wait_s(6),
+        pace: Pace::stopping_at(&[]).in_spans(Micros::from_ms(1_000), Micros::from_s(6)),
         best_moves: 2,
         title: ("A storm that outlives its cause", "起因消失，风暴还在"),
         system: (
@@ -232,8 +219,8 @@ pub static CHALLENGES: [Challenge; 4] = [
             "二十个客户端会重发每个超过 250\u{a0}ms 的调用。服务按顺序处理积压的调用，连客户端已经放弃的也不例外。",
         ),
         terms: &[],
-        goal: ("It stays swamped after a repair", "故障修复后，服务仍然不堪重负"),
-        conditions: &[0, 1, 2, 3],
+        goal: ("It stays swamped for ten seconds after a repair", "故障修复十秒之后，服务仍然不堪重负"),
+        harm: harms::storm,
         hints: [
             ("What do the clients pile up while the service is away?", "服务不在的时候，客户端会攒下什么？"),
             (

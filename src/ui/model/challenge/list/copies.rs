@@ -1,9 +1,10 @@
 //! Challenges on data that several servers keep.
 
+use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
-use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, RECORD, Term};
+use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 use kit::session::Returned;
@@ -19,28 +20,22 @@ pub static CHALLENGES: [Challenge; 4] = [
         picture: Picture::new(
             &["C1 L", "S1 S2"],
             140.0,
-            &[PlateRows::of("S", &["log"]).with_role(), PlateRows::of("C", &["errand"])],
+            &[PlateRows::of("S", &["log"]).with_role(), PlateRows::of_clients("C")],
         ),
         tools: &[
             Tool::new(("Write x = 1", "写入 x = 1"), "request C1 put x 1"),
             Tool::crash(("Crash a server", "让服务器崩溃"), "S1 S2"),
         ],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::ANSWER]),
         best_moves: 2,
         title: ("Lose a write that was answered", "弄丢已答复的写入"),
         system: (
             "The primary server puts a write in its log, answers “written”, and copies it to the backup later. If it falls silent, the view service names a new line-up, called a view.",
             "主节点把写入记进日志，答复“已写入”，过后才复制给备节点。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
         ),
-        terms: &[
-            EARLIER_WRITES,
-            RECORD,
-            HEARTBEAT,
-            Term::new(("spare", "备用"), ("a server that has no part in the view", "不在视图里的服务器")),
-            LOG,
-        ],
+        terms: &[RECORD, HEARTBEAT, LOG],
         goal: ("The new primary lacks an answered write", "新的主节点缺少一次已答复的写入"),
-        conditions: &[],
+        harm: harms::lost_write,
         hints: [
             ("For how long does only one server have the write?", "有多长时间只有一台服务器存着这次写入？"),
             ("Write, and crash S1 as soon as it has answered. Then go on.", "写入，等 S1 一答复就让它崩溃。然后继续。"),
@@ -86,14 +81,14 @@ pub static CHALLENGES: [Challenge; 4] = [
         picture: Picture::new(
             &["C1 S3 C2", "S1 - S2"],
             108.0,
-            &[PlateRows::of("S", &["copy"]).labelled(("has", "存有")), PlateRows::of("C", &["errand"])],
+            &[PlateRows::of("S", &["copy"]).labelled(("has", "存有")), PlateRows::of_clients("C")],
         ),
         tools: &[
             Tool::new(("Write at S1", "在 S1 写入"), "request C1 put 1"),
             Tool::new(("Read at S2", "在 S2 读取"), "request C2 get"),
             Tool::HOLD,
         ],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::ANSWER]).and_before_a_fault_at(&[Pattern::SENDING.of("S1")]),
         best_moves: 3,
         title: ("Written, and not to be found", "写入了，却读不到"),
         system: (
@@ -105,7 +100,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             Term::new(("“–”", "“–”"), ("nothing was found", "什么也没读到")),
         ],
         goal: ("A read misses a write that was answered before it began", "写入得到答复之后才开始的读取，没有读到它"),
-        conditions: &[],
+        harm: harms::stale_read,
         hints: [
             ("Which message brings the write to the server that is read?", "是哪条消息把写入带给被读取的那台服务器？"),
             (
@@ -156,7 +151,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             Tool::new(("Read a key", "读取键"), "request C1 get {0}").on("k2 k3 k4"),
             Tool::crash(("Crash a node", "让节点崩溃"), "S1 S2 S3 S4 S5").at_once(2),
         ],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::ANSWER, Pattern::note("suspects")]),
         best_moves: 2,
         title: ("Three copies, two crashes", "三份副本，两次崩溃"),
         system: (
@@ -175,7 +170,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             ),
         ],
         goal: ("After two crashes, a stored key cannot be read", "两次崩溃之后，一个已存的键无法读取"),
-        conditions: &[],
+        harm: harms::unreadable_key,
         hints: [
             ("On how many nodes is each key?", "每个键各在几个节点上？"),
             (
@@ -227,7 +222,7 @@ pub static CHALLENGES: [Challenge; 4] = [
         picture: Picture::new(
             &["C - V", MODULES],
             112.0,
-            &[PlateRows::of("M", &["answer"]), PlateRows::of("V", &["output"]), PlateRows::of("C", &["result"])],
+            &[PlateRows::of("M", &["answer"]), PlateRows::of("V", &["output"]), PlateRows::of_clients("C")],
         ),
         tools: &[
             Tool::new(("Ask for 7²", "计算 7²"), "request C compute 7"),
@@ -236,16 +231,16 @@ pub static CHALLENGES: [Challenge; 4] = [
                 .repaired_by(("Repair {0}", "修好 {0}"), "lie {0} none"),
             Tool::crash(("Crash a module", "让模块崩溃"), MODULES).at_once(2),
         ],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::ANSWER]),
         best_moves: 4,
         title: ("A majority of one", "一票的多数"),
         system: (
             "Three computers, called modules, square the same number. The voter takes the majority of the answers that came.",
             "三台计算机（叫作模块）计算同一个数的平方。表决器在收到的答案中取多数。",
         ),
-        terms: &[Term::new(("lies", "说谎"), ("gives wrong answers", "给出错误的答案"))],
+        terms: &[],
         goal: ("The client gets a wrong result", "客户端得到错误的结果"),
-        conditions: &[],
+        harm: harms::wrong_result,
         hints: [
             ("When is a single answer a majority?", "什么时候一个答案就算多数？"),
             (

@@ -1,29 +1,28 @@
 //! Challenges on who may decide.
 
+use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
-use crate::ui::model::challenge::terms::{EARLIER_WRITES, HEARTBEAT, LOG, RECORD, Term};
+use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
 
 const SERVERS: &str = "S1 S2 S3";
 /// S1 leads, and has sent its first heartbeats.
 const LEADER_ELECTED: &str = "0s latency all fixed 10ms\n10ms fire S1 election timeout\n100ms end";
-const RAFT: Picture = Picture::new(&["C1 S1 -", "S2 - S3"], 116.0, &[PlateRows::of("S", &["term", "log"]).with_role()]);
+const RAFT: Picture = Picture::new(
+    &["C1 S1 -", "S2 - S3"],
+    116.0,
+    &[PlateRows::of("S", &["term", "log"]).with_role(), PlateRows::of_clients("C")],
+);
 const WRITE: Tool = Tool::new(("Write x = 1", "写入 x = 1"), "request C1 put x 1");
 const CRASH: Tool = Tool::crash(("Crash a server", "让服务器崩溃"), SERVERS);
-const CANDIDATE: Term = Term::new(
-    ("candidate", "候选人"),
-    ("a server that asks for votes, to become the leader", "正在请求投票、想当领导者的服务器"),
-);
 const FOLLOWER: Term = Term::new(
     ("follower", "跟随者"),
     ("a server that neither leads nor asks for votes", "既不是领导者、也没在请求投票的服务器"),
 );
 const RAFT_TERMS: &[Term] = &[
-    Term::new(("t1", "t1"), ("written in term 1", "写于任期 1")),
-    EARLIER_WRITES,
     Term::new(
         ("commit", "提交"),
         ("to make a write final, once two logs have it", "两份日志都记下一次写入后，让它最终生效"),
@@ -33,13 +32,10 @@ const RAFT_TERMS: &[Term] = &[
         ("a write in a log, dashed until known to be final", "日志里的一次写入；确知已生效之前画成虚线"),
     ),
     Term::new(("append", "追加"), ("asks a follower to add a write to its log", "请跟随者把写入加进它的日志")),
-    CANDIDATE,
-    HEARTBEAT,
     Term::new(
         ("term", "任期"),
         ("a numbered election, and the time that its winner leads", "一轮带编号的选举，以及当选者领导的那段时间"),
     ),
-    FOLLOWER,
     LOG,
 ];
 
@@ -52,14 +48,14 @@ pub static CHALLENGES: [Challenge; 5] = [
         picture: Picture::new(
             &["C1 L C2", "S1 - S2"],
             116.0,
-            &[PlateRows::of("S", &["log"]).with_role(), PlateRows::of("L", &["view"])],
+            &[PlateRows::of("S", &["log"]).with_role(), PlateRows::of("L", &["view"]), PlateRows::of_clients("C")],
         ),
         tools: &[
             Tool::new(("C1 writes x at S1", "C1 在 S1 写 x"), "request C1 put x 1"),
             Tool::new(("C2 writes y at S2", "C2 在 S2 写 y"), "request C2 put y 2"),
             Tool::cut_off(("Cut one off", "隔离节点"), "S1 S2 L"),
         ],
-        pace: Pace::EVENTS.or_wait_s(1),
+        pace: Pace::stopping_at(&[Pattern::ANSWER, Pattern::note("took-over")]),
         best_moves: 2,
         title: ("The backup decides alone", "备节点自作主张"),
         system: (
@@ -74,13 +70,12 @@ pub static CHALLENGES: [Challenge; 5] = [
                     "答复写入，并把它复制给备节点的服务器",
                 ),
             ),
-            EARLIER_WRITES,
             RECORD,
             HEARTBEAT,
             LOG,
         ],
         goal: ("Two primaries answer writes, each without the other", "两个主节点互不知情，各自答复写入"),
-        conditions: &[],
+        harm: harms::two_primaries,
         hints: [
             ("Whom must L still hear, to let the old primary go on?", "L 必须还能听到谁，才会让原来的主节点继续工作？"),
             (
@@ -89,7 +84,7 @@ pub static CHALLENGES: [Challenge; 5] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: Pattern::answer(None).of("C2"),
+            event: Pattern::ANSWER.of("C2"),
             why: (
                 "One server has answered that write. The goal needs both to answer writes, each without the other.",
                 "有一台服务器答复了这次写入。目标要求两台服务器都答复写入，而且各自都不依靠对方。",
@@ -131,7 +126,7 @@ pub static CHALLENGES: [Challenge; 5] = [
         start: LEADER_ELECTED,
         picture: RAFT,
         tools: &[WRITE, CRASH, Tool::cut_off(("Cut a server off", "隔离服务器"), SERVERS)],
-        pace: Pace::EVENTS.or_wait_s(1),
+        pace: Pace::stopping_at(&[Pattern::ANSWER, Pattern::note("became-leader")]),
         best_moves: 2,
         title: ("Two leaders at once", "同时有两个领导者"),
         system: (
@@ -140,7 +135,7 @@ pub static CHALLENGES: [Challenge; 5] = [
         ),
         terms: RAFT_TERMS,
         goal: ("A write is confirmed while there are two leaders", "有两个领导者时，一次写入得到确认"),
-        conditions: &[0],
+        harm: harms::two_leaders,
         hints: [
             (
                 "How can a leader be silent, and yet go on believing that it leads?",
@@ -152,7 +147,7 @@ pub static CHALLENGES: [Challenge; 5] = [
             ),
         ],
         near_miss: Some(NearMiss {
-            event: Pattern::answer(None),
+            event: Pattern::ANSWER,
             why: (
                 "The write was confirmed, but there were not two leaders at that moment.",
                 "写入得到了确认，但当时并没有两个领导者。",
@@ -177,7 +172,7 @@ pub static CHALLENGES: [Challenge; 5] = [
         start: LEADER_ELECTED,
         picture: RAFT,
         tools: &[WRITE, CRASH, Tool::cut("S1-S2 S1-S3 S2-S3")],
-        pace: Pace::EVENTS.or_wait_s(1),
+        pace: Pace::stopping_at(&[Pattern::ANSWER, Pattern::note("became-leader")]),
         best_moves: 2,
         title: ("A leader that knows too little", "知道得太少的领导者"),
         system: (
@@ -186,7 +181,7 @@ pub static CHALLENGES: [Challenge; 5] = [
         ),
         terms: RAFT_TERMS,
         goal: ("A new leader lacks a committed write", "新的领导者缺少一次已提交的写入"),
-        conditions: &[],
+        harm: harms::leader_lacks_write,
         hints: [
             (
                 "Which single fault makes a server miss both a write and its leader?",
@@ -242,11 +237,11 @@ pub static CHALLENGES: [Challenge; 5] = [
                 .on("A1 A2 A3")
                 .repaired_by(("Heal the network", "恢复网络"), "heal all"),
         ],
-        pace: Pace::EVENTS.or_wait_s(1),
+        pace: Pace::stopping_at(&[Pattern::ANSWER]).and_before_a_fault_at(&[Pattern::note("proposed")]),
         best_moves: 3,
         title: ("Two values are chosen", "选定了两个值"),
         system: (
-            "Before a proposer asks for votes, two acceptors must promise to refuse earlier attempts. If one of them has already voted for a value, the proposer must adopt it. Here one vote is enough to choose a value.",
+            "Before a proposer asks the acceptors for their votes, two of them must promise to refuse earlier attempts. If one of them has already voted for a value, the proposer must adopt it. Here one vote is enough to choose a value.",
             "提议者请求投票之前，要有两个接受者承诺拒绝更早的尝试。如果其中有谁已经投票给某个值，提议者就必须沿用它。在这里，一票就足以选定一个值。",
         ),
         terms: &[
@@ -257,15 +252,10 @@ pub static CHALLENGES: [Challenge; 5] = [
                     "一次尝试；1.2 是 P2 的第一次，高于 P1 的 1.1",
                 ),
             ),
-            Term::new(("prepare", "准备"), ("asks for a promise", "请求承诺")),
-            Term::new(
-                ("acceptor", "接受者"),
-                ("a server that votes, by accepting a value", "通过接受某个值来投票的服务器"),
-            ),
             Term::new(("proposer", "提议者"), ("a server that wants a value chosen", "想让某个值被选定的服务器")),
         ],
         goal: ("Both 1 and 2 are chosen", "1 和 2 都被选定"),
-        conditions: &[],
+        harm: harms::two_values,
         hints: [
             (
                 "How can P2 get two promises, and still not hear of P1's vote?",
@@ -298,7 +288,7 @@ pub static CHALLENGES: [Challenge; 5] = [
             names: [("One vote chooses", "一票即可选定"), ("Two votes choose", "两票才能选定")],
             results: [("two values are chosen", "选定了两个值"), ("at most one is chosen", "最多选定一个值")],
             system: (
-                "Before a proposer asks for votes, two acceptors must promise to refuse earlier attempts. If one of them has already voted for a value, the proposer must adopt it. It takes two votes to choose a value.",
+                "Before a proposer asks the acceptors for their votes, two of them must promise to refuse earlier attempts. If one of them has already voted for a value, the proposer must adopt it. It takes two votes to choose a value.",
                 "提议者请求投票之前，要有两个接受者承诺拒绝更早的尝试。如果其中有谁已经投票给某个值，提议者就必须沿用它。要两票才能选定一个值。",
             ),
             event: Some(Pattern::note("learned")),
@@ -313,7 +303,7 @@ pub static CHALLENGES: [Challenge; 5] = [
         start: "0s latency all fixed 10ms\n0s cut S1-S3\n10ms fire S1 election timeout\n16ms end",
         picture: Picture::new(&["S2", "S1 S3"], 150.0, &[PlateRows::of("S", &["term", "vote|votes"]).with_role()]),
         tools: &[Tool::pause(("Pause a server", "暂停服务器"), SERVERS), CRASH],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::note("became-leader")]).and_before_a_fault_at(&[Pattern::arrival("V?")]),
         best_moves: 2,
         title: ("One server, two votes", "一台服务器，两张票"),
         system: (
@@ -325,12 +315,10 @@ pub static CHALLENGES: [Challenge; 5] = [
                 ("no vote", "不投"),
                 ("a refusal to vote for the server that asked", "拒绝投票给提出请求的服务器"),
             ),
-            CANDIDATE,
             FOLLOWER,
-            HEARTBEAT,
         ],
         goal: ("Two leaders are elected in the same term", "同一任期选出了两个领导者"),
-        conditions: &[],
+        harm: harms::two_votes,
         hints: [
             (
                 "Who has to vote twice, and what makes it forget the first time?",

@@ -2,6 +2,7 @@
 
 mod back_ends;
 mod copies;
+mod harms;
 mod in_charge;
 mod silence;
 mod timing;

@@ -1,10 +1,12 @@
 //! Challenges on what a missing message can and cannot tell.
 
+use super::harms;
 use crate::i18n::Lang;
 use crate::questions::Told;
 use crate::session::Session;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
+use crate::ui::model::challenge::harm::has_crashed_unheard;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
@@ -12,18 +14,19 @@ use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace, setup};
 use kit::session::RunReader;
 
 const PAYMENT: Picture =
-    Picture::new(&["C1", "S"], 300.0, &[PlateRows::of("C", &["wish", "attempt"]), PlateRows::of("S", &["charges"])]);
+    Picture::new(&["C1", "S"], 300.0, &[PlateRows::of_clients("C"), PlateRows::of("S", &["charges"])]);
 const PAY: Tool = Tool::new(("Pay 5", "付款 5"), "request C1 pay 5");
 
 /// The task also counts a server that is suspected just after a restart, before its first heartbeat has come. Here the
 /// server that is trusted again must not have started since the monitor last heard it before.
 fn is_alarm_false(run: &dyn Session, solved_at_step: u32) -> bool {
     let Some(reader) = RunReader::of(run) else { return false };
-    let records = reader.records().rev().skip_while(|record| record.step >= solved_at_step);
-    let mut events = records.filter_map(|record| reader.content(record.id, Lang::En));
-    let Some(Told::Delivered(server, ..)) = events.find(|it| matches!(it, Told::Delivered(..))) else { return false };
-    let is_of_server = |it: &Told| matches!(it, Told::Delivered(node, ..) | Told::Booted(node) if *node == server);
-    matches!(events.find(is_of_server), Some(Told::Delivered(..)))
+    let mut records = reader.records().rev().skip_while(|record| record.step >= solved_at_step);
+    let arrival = records.find_map(|record| match reader.content(record.id, Lang::En)? {
+        Told::Delivered(server, ..) => Some((server, record.step)),
+        _ => None,
+    });
+    arrival.is_some_and(|(server, step)| !has_crashed_unheard(reader, server, step))
 }
 
 pub static CHALLENGES: [Challenge; 3] = [
@@ -34,7 +37,7 @@ pub static CHALLENGES: [Challenge; 3] = [
         start: "",
         picture: PAYMENT,
         tools: &[PAY, Tool::DROP],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::SENDING, Pattern::ANSWER]),
         best_moves: 2,
         title: ("Charge a customer twice", "让顾客被扣两次款"),
         system: (
@@ -43,7 +46,7 @@ pub static CHALLENGES: [Challenge; 3] = [
         ),
         terms: &[],
         goal: ("One payment is charged twice", "同一笔付款被扣了两次"),
-        conditions: &[],
+        harm: harms::charged_twice,
         hints: [
             (
                 "Which message can vanish after the service has already charged?",
@@ -97,7 +100,7 @@ pub static CHALLENGES: [Challenge; 3] = [
                 .on("C1-S")
                 .repaired_by(("Heal the link", "接通链路"), "heal {0}"),
         ],
-        pace: Pace::EVENTS.or_wait_s(2),
+        pace: Pace::stopping_at(&[Pattern::ANSWER]).and_before_a_fault_at(&[Pattern::SENDING]),
         best_moves: 2,
         title: ("Failed, but charged", "报告失败，却已扣款"),
         system: (
@@ -109,7 +112,7 @@ pub static CHALLENGES: [Challenge; 3] = [
             ("a number that marks all attempts at one payment", "一个编号，标明各次尝试属于同一笔付款"),
         )],
         goal: ("A charged payment is reported as failed", "已扣款的付款被报告为失败"),
-        conditions: &[],
+        harm: harms::failed_but_charged,
         hints: [
             ("One attempt must get through. What must never come back?", "必须有一次尝试送达。什么东西绝不能回来？"),
             (
@@ -147,7 +150,8 @@ pub static CHALLENGES: [Challenge; 3] = [
             Tool::crash(("Crash a server", "让服务器崩溃"), "S1 S2 S3"),
             Tool::pause(("Pause a server", "暂停服务器"), "S1 S2 S3"),
         ],
-        pace: Pace::steps_of_ms(200),
+        pace: Pace::stopping_at(&[Pattern::note("suspected"), Pattern::note("trusted")])
+            .in_spans(Micros::from_ms(200), Micros::from_s(1)),
         best_moves: 2,
         title: ("A false alarm", "一次误报"),
         system: (
@@ -155,8 +159,8 @@ pub static CHALLENGES: [Challenge; 3] = [
             "每台服务器不断向监控器发送心跳，意思是“我还活着”。沉默达到 350 ms，监控器就怀疑它已经崩溃。",
         ),
         terms: &[],
-        goal: ("The monitor has to take back a suspicion", "监控器不得不撤回一次怀疑"),
-        conditions: &[1, 2],
+        goal: ("The monitor has to take back a false alarm", "监控器不得不撤回一次误报"),
+        harm: harms::false_alarm,
         hints: [
             ("What can keep a server silent without a crash?", "除了崩溃，还有什么能让服务器沉默？"),
             (

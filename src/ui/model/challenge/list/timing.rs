@@ -1,5 +1,6 @@
 //! Challenges that a fault wins only between two particular steps.
 
+use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows, Step};
@@ -37,13 +38,14 @@ pub static CHALLENGES: [Challenge; 4] = [
         picture: Picture::new(
             &["C1 T", "B1 B2"],
             140.0,
-            &[PlateRows::of("B", &["lock"]).with_role(), PlateRows::of("T", &["progress"])],
+            &[PlateRows::of("B", &["lock"]).with_role(), PlateRows::of("T", &["progress"]), PlateRows::of_clients("C")],
         ),
         tools: &[
             Tool::new(("Transfer 12", "转账 12"), "request C1 move 12 1>2"),
             Tool::crash(("Crash a server", "让服务器崩溃"), "T B1 B2"),
         ],
-        pace: Pace::EVENTS.or_wait_s(11),
+        pace: Pace::stopping_at(&[Pattern::ANSWER])
+            .and_before_a_fault_at(&[Pattern::note("began"), Pattern::note("wrote")]),
         best_moves: 2,
         title: ("Freeze both banks", "让两家银行都卡住"),
         system: (
@@ -51,21 +53,12 @@ pub static CHALLENGES: [Challenge; 4] = [
             "两家银行先对转账投票，再由协调者决定。投了赞成票的银行处于“存疑”状态：在得知决定之前，它的账户一直锁着。",
         ),
         terms: &[
-            Term::new(
-                ("blocked", "被阻塞"),
-                ("locked, with nobody who can tell it the decision", "账户锁着，又没人能告诉它决定"),
-            ),
             Term::new(("abort", "中止"), ("to call the transfer off", "取消这笔转账")),
-            Term::new(
-                ("two-phase commit", "两阶段提交"),
-                ("first the banks vote, and then T decides", "银行先投票，再由 T 决定"),
-            ),
             Term::new(("commit", "提交"), ("to make the transfer final", "让这笔转账最终生效")),
-            Term::new(("prepare", "准备"), ("asks a bank for its vote", "请银行投票")),
             Term::new(("transaction", "事务"), ("one transfer", "一笔转账")),
         ],
         goal: ("Both accounts stay locked for ten seconds", "两个账户都被锁住十秒"),
-        conditions: &[0, 1],
+        harm: harms::frozen_banks,
         hints: [
             ("Who alone can end the banks' waiting?", "只有谁能结束银行的等待？"),
             (
@@ -108,7 +101,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             ],
         ),
         tools: &[Tool::DROP, Tool::crash(("Crash a consumer", "让消费者崩溃"), "C1 C2")],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::note("applied")]),
         best_moves: 1,
         title: ("Skip a record", "漏掉一条记录"),
         system: (
@@ -118,20 +111,13 @@ pub static CHALLENGES: [Challenge; 4] = [
         terms: &[
             Term::new(("offset", "偏移量"), ("a position in the list of records", "记录在日志中的位置")),
             Term::new(("view", "视图"), ("K's notice of which consumer reads", "K 的通知，说明由哪个消费者读取")),
-            Term::new(("ping", "探测"), ("tells K “I am alive”", "告诉 K“我还活着”")),
-            Term::new(("poll", "轮询"), ("asks B1 for the next record", "向 B1 索取下一条记录")),
-            Term::new(
-                ("broker", "代理"),
-                ("a server that keeps records in a list, its log", "把记录按顺序存成日志的服务器"),
-            ),
             Term::new(
                 ("controller", "控制器"),
                 ("remembers what is done, and picks who reads", "记住进度，并指定由谁读取"),
             ),
-            Term::new(("generation", "代"), ("a number that rises with each new reader", "每换一个读取者就增大的编号")),
         ],
         goal: ("The database gets m2, but never m1", "数据库得到了 m2，却始终没有 m1"),
-        conditions: &[],
+        harm: harms::skipped_record,
         hints: [
             ("When does K believe that m1 is done, although it is not?", "什么时候 K 以为 m1 已完成，其实还没有？"),
             (
@@ -185,20 +171,16 @@ pub static CHALLENGES: [Challenge; 4] = [
             Tool::new(("A2 raises the price", "A2 涨价"), "request A2 raise"),
             Tool::HOLD,
         ],
-        pace: Pace::EVENTS,
+        pace: Pace::stopping_at(&[Pattern::ANSWER]),
         best_moves: 4,
         title: ("An old price in the cache", "缓存里的旧价格"),
         system: (
             "A2 empties the cache, and then raises the price in the database. If A1 finds the cache empty, it gets permission (a lease) to refill it from the database.",
             "A2 先清空缓存，再在数据库里涨价。A1 发现缓存是空的，就会得到许可（租约），用数据库里的价格回填。",
         ),
-        terms: &[
-            Term::new(("stale", "过时"), ("older than the database's price", "比数据库里的价格旧")),
-            Term::new(("miss", "未命中"), ("the cache has no price", "缓存里没有价格")),
-            Term::new(("hit", "命中"), ("the cache has a price", "缓存里有价格")),
-        ],
+        terms: &[Term::new(("miss", "未命中"), ("the cache has no price", "缓存里没有价格"))],
         goal: ("A read after a finished raise gets the old price", "涨价完成之后的读取得到旧价格"),
-        conditions: &[],
+        harm: harms::old_price,
         hints: [
             ("What does A1 put into the cache between A2's two steps?", "在 A2 的两步之间，A1 会把什么放进缓存？"),
             (
@@ -258,7 +240,7 @@ pub static CHALLENGES: [Challenge; 4] = [
             Tool::crash(("Crash a worker", "让工作节点\u{200b}崩溃"), "W1 W2"),
             Tool::pause(("Pause a worker", "暂停\u{200b}工作节点"), "W1 W2"),
         ],
-        pace: Pace::EVENTS.or_wait_s(11),
+        pace: Pace::stopping_at(&[Pattern::ANSWER]),
         best_moves: 4,
         title: ("Write with an old token", "用旧令牌写入"),
         system: (
@@ -267,7 +249,7 @@ pub static CHALLENGES: [Challenge; 4] = [
         ),
         terms: &[],
         goal: ("The storage accepts an older token after a newer one", "存储在较新的令牌之后接受了较旧的令牌"),
-        conditions: &[],
+        harm: harms::old_token,
         hints: [
             ("After which step does a worker no longer look at its lock?", "过了哪一步，工作节点就不再看它的锁了？"),
             (

@@ -7,13 +7,15 @@ mod terms;
 use super::address::{self, Asked};
 use super::attempt::{Attempt, Refusal};
 use super::fix::Replay;
+use super::harm::Harm;
+use super::names::PlainNames;
 use super::playback::Playback;
 use super::progress::Progress;
 use super::{Challenge, System, in_lang, list};
 use crate::i18n::Lang;
 use crate::lessons::{Opening, find};
 use crate::scene::Point;
-use crate::session::{EDITION, Params};
+use crate::session::{EDITION, Params, Session};
 use crate::sim::{Input, Micros, NodeFault, NodeId, digest_hex};
 use crate::ui::model::route::challenge_hash;
 use kit::board::{Board, Layout, Showing};
@@ -44,15 +46,15 @@ fn play(attempt: &mut Attempt, presses: &str, seen: &mut dyn FnMut(&Attempt, &st
         let (verb, rest) = press.split_once(' ').unwrap_or((press, ""));
         let count = match verb {
             "on" => ON_MAX,
-            "next" => rest.parse().unwrap_or(1),
+            "go" | "step" => rest.parse().unwrap_or(1),
             _ => 1,
         };
         for _ in 0..count {
             let playback =
                 match verb {
                     _ if attempt.is_solved() => None,
-                    "on" | "next" => attempt.forward(),
-                    "wait" => attempt.wait(attempt.challenge.pace.long_wait.unwrap()),
+                    "on" | "go" => attempt.go_on(),
+                    "step" => attempt.step(),
                     _ => {
                         let mut offers = attempt.buttons(Lang::En).into_iter().flat_map(|button| button.offers);
                         let is_for_message = ["drop", "hold", "release"].contains(&verb);
@@ -65,7 +67,17 @@ fn play(attempt: &mut Attempt, presses: &str, seen: &mut dyn FnMut(&Attempt, &st
                     }
                 };
             let Some(playback) = playback else { break };
-            seen(attempt, if count > 1 { "next" } else { press }, playback);
+            seen(
+                attempt,
+                if verb == "on" {
+                    "go"
+                } else if count > 1 {
+                    verb
+                } else {
+                    press
+                },
+                playback,
+            );
         }
     }
 }
@@ -112,8 +124,8 @@ fn played(task: &str, presses: &str) -> Attempt {
 fn the_fix_is_blamed_only_for_a_request_that_the_flawed_system_answered() {
     for (task, presses, is_blamed) in [
         ("break-machine", "request C1 get k3, crash S4, crash S5", false),
-        ("lww", "request C1 add 1, request C2 add 3, request C1 add 1, next, crash R1, on", false),
-        ("break-quorums", "request P1 propose 1, next 2, partition P1,A1 | P2,A2,A3, request P2 propose 2, on", true),
+        ("lww", "request C1 add 1, request C2 add 3, request C1 add 1, step, crash R1, on", false),
+        ("break-quorums", "request P1 propose 1, go, partition P1,A1 | P2,A2,A3, request P2 propose 2, on", true),
     ] {
         let attempt = played(task, presses);
         let sentences = Replay::of(&attempt, opening(attempt.challenge)).unwrap().0.sentences(Lang::En).join(" ");
@@ -123,7 +135,7 @@ fn the_fix_is_blamed_only_for_a_request_that_the_flawed_system_answered() {
 
 #[test]
 fn a_suspicion_just_after_a_restart_is_no_false_alarm() {
-    let attempt = played("false-alarm", "crash S3, next, restart S3, next");
+    let attempt = played("false-alarm", "crash S3, step, restart S3, step");
     assert!(attempt.run().tasks().iter().any(|it| it.id == "false-alarm" && it.solved.is_some()));
     assert!(!attempt.is_solved() && attempt.near_miss().is_some());
 }
@@ -189,6 +201,35 @@ fn every_node_is_drawn_with_all_its_rows_on_a_phone() {
     }
 }
 
+/// With `!` between the figures once they have parted.
+fn harm_line(challenge: &Challenge, run: &dyn Session) -> String {
+    let Harm { promise, fact, harmed } = Harm::of(challenge, run, Lang::En);
+    let between = if harmed.is_empty() { "|".to_owned() } else { format!("!{}!", harmed.join(",")) };
+    format!("[{} {} {between} {} {}]", promise.0, promise.1, fact.0, fact.1)
+}
+
+#[test]
+fn the_best_solutions_wait_at_most_60_times_in_all() {
+    let mut waits = 0;
+    for challenge in list::all() {
+        play(&mut begin(challenge, System::Flawed), scripts(challenge).0, &mut |_, press, _| {
+            waits += usize::from(["go", "step"].contains(&press));
+        });
+    }
+    assert!((20..=60).contains(&waits), "{waits}");
+}
+
+#[test]
+fn a_node_that_is_the_only_one_of_its_kind_is_called_by_that() {
+    let attempt = begin(list::all().next().unwrap(), System::Flawed);
+    let plain = |text, lang| PlainNames::of(attempt.run(), &attempt.challenge.picture, lang).apply(text);
+    assert_eq!(
+        plain("Service S charges 5 for request 1 of C1. C1's SOS goes to S.", Lang::En),
+        "The service charges 5 for request 1 of the client. The client's SOS goes to the service."
+    );
+    assert_eq!(plain("服务 S 为 C1 的请求 1 扣款。", Lang::Zh), "服务为客户端的请求 1 扣款。");
+}
+
 /// What a learner reads during each best solution, and the link that it ends with.
 #[test]
 fn the_solutions_read_as_recorded() {
@@ -197,14 +238,22 @@ fn the_solutions_read_as_recorded() {
         let mut attempt = begin(challenge, System::Flawed);
         writeln!(text, "{}", challenge.id()).unwrap();
         play(&mut attempt, scripts(challenge).0, &mut |attempt, press, _| {
-            writeln!(text, "{}", format!("  {press}: {}", attempt.news(2, Lang::En).join(" ")).trim_end()).unwrap();
+            let news =
+                PlainNames::of(attempt.run(), &challenge.picture, Lang::En).apply(&attempt.news(2, Lang::En).join(" "));
+            writeln!(text, "  {press}: {}", format!("{} {news}", harm_line(challenge, attempt.run())).trim_end())
+                .unwrap();
         });
         if let Some((replay, _)) = Replay::of(&attempt, opening(challenge)) {
             let result = in_lang(replay.fix.results[usize::from(!replay.is_broken)], Lang::En);
             writeln!(
                 text,
                 "{}",
-                format!("  on the fix, {result}: {}", replay.sentences(Lang::En).join(" ")).trim_end()
+                format!(
+                    "  on the fix, {result}: {} {}",
+                    harm_line(challenge, &*replay.run),
+                    replay.sentences(Lang::En).join(" ")
+                )
+                .trim_end()
             )
             .unwrap();
         }

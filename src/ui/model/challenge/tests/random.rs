@@ -6,6 +6,7 @@ use crate::i18n::Lang;
 use crate::sim::Micros;
 use crate::ui::model::challenge::attempt::Attempt;
 use crate::ui::model::challenge::fix::Replay;
+use crate::ui::model::challenge::harm::Harm;
 use crate::ui::model::challenge::{Challenge, System};
 use xxhash_rust::xxh64::xxh64;
 
@@ -34,16 +35,16 @@ pub(super) fn press_at_random(attempt: &mut Attempt, seed: u64, seen: &mut dyn F
     for press in 0..PRESSES {
         let draw = xxh64(&press.to_le_bytes(), seed) as usize;
         let offers = Vec::from_iter(attempt.buttons(Lang::Zh).into_iter().flat_map(|button| button.offers));
-        match (draw % 10, attempt.challenge.pace.long_wait) {
+        match draw % 10 {
             _ if attempt.is_solved() => break,
-            (0, _) => attempt.undo(),
-            (1, Some(span)) => _ = attempt.wait(span),
-            (2..6, _) if !offers.is_empty() => {
+            0 => attempt.undo(),
+            1 | 6 => _ = attempt.go_on(),
+            2..6 if !offers.is_empty() => {
                 let offer = &offers[draw / 10 % offers.len()];
                 attempt.make(offer);
                 acts.push(offer.act.clone());
             }
-            _ => _ = attempt.forward(),
+            _ => _ = attempt.step(),
         }
         acts.truncate(attempt.move_count());
         seen(attempt);
@@ -55,6 +56,15 @@ pub(super) fn press_at_random(attempt: &mut Attempt, seed: u64, seen: &mut dyn F
 fn show(attempt: &Attempt) {
     attempt.challenge.picture.draw(attempt.run(), attempt.system, Micros::from_ms(100), Lang::Zh);
     attempt.news(2, Lang::Zh);
+    // A wrong belief shows before it wins the challenge. Any other line is red exactly when the goal is reached.
+    let (harm, challenge) = (Harm::of(attempt.challenge, attempt.run(), Lang::Zh), attempt.challenge);
+    let shows_belief = ["false-alarm", "two-leaders"].contains(&challenge.task);
+    assert!(
+        harm.has_parted() == attempt.is_solved() || harm.has_parted() && shows_belief,
+        "{}: {harm:?}",
+        challenge.id()
+    );
+    assert!(!harm.has_parted() || harm.promise.1 != harm.fact.1, "{}: {harm:?}", challenge.id());
 }
 
 #[test]

@@ -14,7 +14,7 @@ const EVENTS_AT_END: usize = 24;
 fn solution(mut attempt: Attempt, moves: usize, seen: &mut BTreeSet<(u64, u64)>) -> Option<String> {
     for events in 0..=EVENTS_AT_END {
         if attempt.is_solved() {
-            return Some(format!("next {events}"));
+            return Some(format!("step {events}"));
         }
         if moves > 0
             && events <= EVENTS_BEFORE_MOVE
@@ -24,16 +24,16 @@ fn solution(mut attempt: Attempt, moves: usize, seen: &mut BTreeSet<(u64, u64)>)
                 let mut next = attempt.clone();
                 next.make(&offer);
                 if let Some(rest) = solution(next, moves - 1, seen) {
-                    return Some(format!("next {events}, {}, {rest}", offer.act));
+                    return Some(format!("step {events}, {}, {rest}", offer.act));
                 }
             }
         }
-        if attempt.forward().is_none() {
+        if attempt.step().is_none() {
             break;
         }
     }
-    attempt.wait(attempt.challenge.pace.long_wait?);
-    attempt.is_solved().then(|| "on, wait".to_owned())
+    attempt.go_on();
+    attempt.is_solved().then(|| "on".to_owned())
 }
 
 #[test]

@@ -2,38 +2,23 @@
 
 use super::{begin, list, opening, play, scripts, solved};
 use crate::i18n::Lang;
-use crate::sim::Micros;
 use crate::ui::model::challenge::attempt::Attempt;
 use crate::ui::model::challenge::fix::Replay;
-use crate::ui::model::challenge::terms::on_screen;
+use crate::ui::model::challenge::terms::first_in;
 use crate::ui::model::challenge::{System, in_lang};
 use std::collections::BTreeSet;
 
-/// The terms that are defined while an attempt stands still.
+/// The term that is defined while an attempt stands still.
 fn defined(attempt: &Attempt, more: &str, lang: Lang) -> Vec<&'static str> {
-    let Attempt { challenge, system, .. } = *attempt;
-    let staging = challenge.picture.draw(attempt.run(), system, Micros::ZERO, lang).staging;
-    let terms = on_screen(challenge.terms, &(attempt.news(2, lang).join(" ") + more), &staging, lang);
-    terms.into_iter().map(|term| in_lang(term.word, lang)).collect()
+    let term = first_in(attempt.challenge.terms, &(attempt.news(2, lang).join(" ") + more), lang);
+    Vec::from_iter(term.map(|term| in_lang(term.word, lang)))
 }
 
 #[test]
-fn a_term_of_the_sentence_comes_before_those_of_the_stage_and_a_part_of_a_word_is_none() {
+fn the_first_listed_term_is_defined_and_a_part_of_a_word_is_none() {
     let attempt = begin(list::all().find(|it| it.task == "break-machine").unwrap(), System::Flawed);
     assert_eq!(defined(&attempt, "It waits during the hearing.", Lang::En), [""; 0]);
-    assert_eq!(defined(&attempt, "Replicas switch rings, at version 2.", Lang::En), ["ring", "replica"]);
-    let attempt = begin(list::all().find(|it| it.task == "break-vote").unwrap(), System::Flawed);
-    assert_eq!(defined(&attempt, "", Lang::En), ["candidate", "follower"]);
-    assert_eq!(defined(&attempt, "A heartbeat is lost.", Lang::En), ["heartbeat", "candidate"]);
-}
-
-#[test]
-fn a_count_of_earlier_writes_is_not_defined_while_the_log_shows_them_all() {
-    let mut attempt = begin(list::all().find(|it| it.task == "break-alone").unwrap(), System::Flawed);
-    play(&mut attempt, "request C1 put x 1, next 4, request C1 put x 1, next 4", &mut |_, _, _| {});
-    assert!(!defined(&attempt, "", Lang::En).contains(&"+1"));
-    play(&mut attempt, "request C1 put x 1, next 4", &mut |_, _, _| {});
-    assert!(defined(&attempt, "", Lang::En).contains(&"+1"));
+    assert_eq!(defined(&attempt, "Replicas switch rings.", Lang::En), ["ring"]);
 }
 
 /// A term that is never met is spelt otherwise by its lesson, or always crowded out.
