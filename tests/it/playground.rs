@@ -128,6 +128,15 @@ fn an_outcome_is_not_final_while_a_later_election_will_change_it() {
 }
 
 #[test]
+fn an_outcome_is_not_final_before_the_learners_own_request_has_ended() {
+    let mut trial = open("transactions", WITH_SAFEGUARD);
+    act(&mut *trial.run, "loss all 40%; request C1 move 10 1>2");
+    outcomes(&mut trial);
+    assert!(trial.view().is_settled && trial.run.history(9, Lang::En).iter().all(|it| it.ended.is_some()));
+    assert_contains_in_order(&crate::free_play::lines_after(&mut *trial.run, 0), &["That request was an earlier one."]);
+}
+
+#[test]
 fn equal_outcomes_differ_if_the_client_was_told_something_else() {
     let mut trial = open("primary-backup", WITH_SAFEGUARD);
     act(&mut *trial.run, "cut S1-S2; request C1 put x 1");

@@ -34,6 +34,13 @@ fn counted_as_failed(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
             aftermath.notes().rfind(|(_, it)| matches!(it, Note::Suspects(of) | Note::Returns(of) if of == id));
         matches!(latest, Some((_, Note::Suspects(_))))
     };
+    if aftermath.notes().filter(|(_, note)| matches!(note, Note::Returns(_))).count() >= 3 {
+        let (en, zh) = (
+            "Pings keep going unanswered, so R1 has dropped running nodes and taken them back several times.",
+            "探测屡屡得不到应答，所以 R1 已多次把运行中的节点移出又加回。",
+        );
+        return Some(lang.pick(en, zh).to_owned());
+    }
     let names = aftermath.world.ids().filter(is_suspected).map(|id| format!("S{id}"));
     let who = Vec::from_iter(names).join(lang.pick(", ", "、"));
     (!who.is_empty()).then(|| {
@@ -134,9 +141,6 @@ fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
             "S{id} was taken out for its silence. It has joined again, and its keys have moved back.",
             "S{id} 曾因没有应答而被移出。它已重新加入，它的键也迁了回来。"
         ),
-        Note::Returns(id) if is_member(id) => {
-            say!(lang, "S{id} answers again, and is a member.", "S{id} 恢复了应答，现在是成员。")
-        }
         _ => return None,
     })
 }

@@ -100,8 +100,8 @@ fn leader_outlook(world: &World, leader: NodeId, lang: Lang) -> String {
     } else if in_sync.count() < protocol.min_in_sync {
         say!(
             lang,
-            "Too few brokers are in sync, so {name} confirms no new record.",
-            "同步的代理太少，{name} 不会确认新的记录。"
+            "Too few brokers are in sync, so {name} confirms no record at the moment.",
+            "同步的代理太少，{name} 暂时不会确认新的记录。"
         )
     } else if unreached.count() > 0 {
         say!(

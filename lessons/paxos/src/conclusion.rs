@@ -214,8 +214,8 @@ fn best_attempt(world: &World<Paxos>, lang: Lang) -> Option<Attempt> {
     let sentence = match reach >= need {
         true => say!(
             lang,
-            "{who} is still trying. It reaches {reach} of the acceptors{both_ways}, and needs answers from {need}.",
-            "{who} 仍在尝试。它能{both_ways}联系上 {reach} 个接受者，需要其中 {need} 个答复。"
+            "{who} is still trying. Each phase of a ballot needs timely answers from {need} of the acceptors.",
+            "{who} 仍在尝试。提案的每个阶段都需要 {need} 个接受者及时答复。"
         ),
         false => say!(
             lang,

@@ -103,15 +103,7 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
     if !with_quorum.is_empty()
         && let Some(id) = paxos.learners().find(hears_no_quorum)
     {
-        sentence += &match is_awake(world, id) {
-            true => say!(lang, " But {} cannot hear a quorum.", "但 {} 收不到法定人数的投票。", name(paxos, id)),
-            false => say!(
-                lang,
-                " But {} is not running, and learns nothing.",
-                "但 {} 没有在运行，无法得知结果。",
-                name(paxos, id)
-            ),
-        };
+        sentence += &say!(lang, " But {} cannot hear a quorum.", "但 {} 收不到法定人数的投票。", name(paxos, id));
     }
     let choice = choice_without_proposer(world, lang).unwrap_or_default();
     Outlook::new(None, choice.clone() + &sentence)

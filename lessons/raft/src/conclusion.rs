@@ -49,7 +49,11 @@ pub fn obstacle(played: &Played<Raft>, lang: Lang) -> Option<String> {
     let follows = |id| world.node(id)?.server()?.leader;
     let has_noted = |is: fn(&Note) -> bool| played.notes().any(|(.., note)| is(note));
     if let Some((leader, _)) = best_connected(world, &|id| leads(world, id)).filter(|(_, it)| it.is_majority()) {
-        if !leads(played.start, leader) && !raft.client_ids().any(|id| can_talk(world, id, leader)) {
+        let clients = |id| raft.client_ids().any(|client| can_talk(world, client, id));
+        if let Some(old) = raft.server_ids().find(|id| leads(world, *id) && clients(*id) && !clients(leader)) {
+            return Some(say!(lang, "The old leader S{old} lacks a majority.", "旧领导者 S{old} 凑不齐多数派。"));
+        }
+        if !leads(played.start, leader) && !clients(leader) {
             return Some(say!(
                 lang,
                 "S{leader} is elected, but reaches no client.",

@@ -37,7 +37,7 @@ impl Teaching for VotingLesson {
     }
     fn timeout_name(protocol: &Self::P, lang: Lang) -> &'static str {
         match protocol {
-            Voting::Majority(_) => lang.pick("the voter's deadline", "表决器的时限"),
+            Voting::Majority(_) => lang.pick("the deadline for answers", "等待答案的时限"),
             Voting::Quorum(_) => lang.pick("the client's timeout", "客户端的超时时间"),
             Voting::Byzantine(_) => lang.pick("the time of two rounds", "两轮的时间"),
         }

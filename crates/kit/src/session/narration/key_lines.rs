@@ -46,6 +46,10 @@ impl Chapter {
         let last_major = self.last(&|line| is(line, Role::Other) && line.is_major);
         let decision = if effect.as_ref().is_none_or(is_own) { last_major.or(effect) } else { effect };
         chosen.extend(decision.filter(|_| !has_cause));
+        if chosen.is_empty() && end.is_none() {
+            // It may have been ignored, which only a minor line tells.
+            chosen.extend(self.last(&|line| is(line, Role::Other)));
+        }
         let follows_other_event = chosen.iter().any(|index| Some(*index) < start);
         chosen.extend(start.filter(|_| end.is_none() || follows_other_event).into_iter().chain(end));
         chosen

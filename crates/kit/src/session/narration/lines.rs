@@ -2,7 +2,7 @@
 
 use super::act::Gesture;
 use super::folding::{Event, Fold, Kind};
-use super::observed::without_digits;
+use super::observed::{invocation, without_digits};
 use super::sentences::{Narrator, fix_spacing};
 use crate::session::api::session::Session;
 use crate::session::world::trace::AnyEvent;
@@ -88,7 +88,7 @@ impl Narrator<'_> {
 
     fn sentence(self, fold: &Fold, earlier: &[Fold], goes_on: bool, own_from: u32) -> Option<String> {
         let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
-        // A line stands at its first event, so that one is its example.
+        // A line stands at its first event, so that one is the example of a request or a loss.
         let (who, first) = (self.list(&fold.nodes), fold.events[0]);
         Some(match fold.topic.kind {
             Kind::OwnRequest => {
@@ -134,6 +134,9 @@ impl Narrator<'_> {
                     "{who} 的 {count} 个请求结束，其中第一个的答复是“{reply}”。"
                 ),
             },
+            Kind::End | Kind::OwnEnd if self.is_overtaken(last) == Some(true) => {
+                say!(lang, "{} That request was an earlier one.", "{}这是更早的一个请求。", self.event(last.record)?)
+            }
             Kind::Loss if count > 1 => self.losses(fold)?,
             Kind::Note { .. } if goes_on => {
                 say!(lang, "{} More such events follow.", "{}此后还有同类事件。", self.event(first.record)?)
@@ -141,6 +144,14 @@ impl Narrator<'_> {
             Kind::Note { .. } if count > 1 => self.notes(fold, earlier)?,
             _ => self.event(last.record)?,
         })
+    }
+
+    /// Whether the learner gave the client another request while the one that ends here was open.
+    fn is_overtaken(self, end: Event) -> Option<bool> {
+        let (trace, script) = (self.run.trace(), &self.run.branch().script);
+        let begun = trace.head(invocation(trace, end.record)?)?.step;
+        let meanwhile = &script.0[script.count_before(begun + 1)..script.count_before(end.step.max(begun + 1))];
+        Some(meanwhile.iter().any(|it| matches!(it.input, Input::Request(client, _) if Some(client) == end.node)))
     }
 
     fn lost_write(self, loss: Event) -> Option<String> {
@@ -246,9 +257,9 @@ impl Narrator<'_> {
             }
             _ => say!(
                 lang,
-                "{} This line stands for {count} such events.",
-                "{}这一行代表 {count} 次同类事件。",
-                self.event(fold.events[0].record)?
+                "{} It is the latest of {count} such events at {all}.",
+                "{}这是 {all} 的 {count} 次同类事件中最近的一次。",
+                self.event(last.record)?
             ),
         })
     }

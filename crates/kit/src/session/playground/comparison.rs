@@ -5,7 +5,7 @@
 use super::acts::Acts;
 use super::other_side::OtherSide;
 use super::outcomes::outcomes;
-use super::settling::{OutcomesAhead, Settling, verdicts};
+use super::settling::{OutcomesAhead, Settling, Verdicts};
 use super::setup::{Setup, Side};
 use crate::session::lesson::playground::Outcome;
 use crate::session::narration::report::titles;
@@ -113,16 +113,23 @@ impl Comparison {
         let at = snapshot.at.max(horizon);
         let settling = self.settling.take().filter(|it| !it.is_outdated(at)).unwrap_or_else(|| {
             let catching_up = self.other.mirror.has_acts().then(|| OtherSide::new(setup, side, run, acts));
-            Settling::new(self.runs(side, run), at, catching_up.map(|other| (side.other(), other)))
+            Settling::new(
+                self.runs(side, run),
+                at,
+                catching_up.map(|other| (side.other(), other)),
+                !acts.are_as_suggested(),
+            )
         });
         self.settling.insert(settling).work(setup, at, time_to_stop)
     }
 
     /// What becomes of the outcomes that were last compared. `None` until that is known.
     pub fn ahead(&self, setup: &Setup, (side, run): (Side, &AnyRun), horizon: Micros) -> Option<OutcomesAhead> {
-        let at = self.snapshot.as_ref()?.at;
-        let settling = self.settling.as_ref().filter(|it| !it.is_outdated(at.max(horizon)))?;
-        settling.ahead(&verdicts(self.lessons_outcomes(setup, (side, run), Lang::En)?), at, horizon)
+        let (Snapshot { at, states, .. }, runs) = (self.snapshot.as_ref()?, self.runs(side, run));
+        let settling = self.settling.as_ref().filter(|it| !it.is_outdated(horizon.max(*at)))?;
+        let (sides, outcomes) =
+            (Side::BOTH.map(|it| (runs[it], &states[it])), self.lessons_outcomes(setup, (side, run), Lang::En)?);
+        settling.ahead(&Verdicts::new(setup, sides, outcomes, settling.has_own_acts), *at, horizon)
     }
 
     fn lessons_outcomes(&self, setup: &Setup, (side, run): (Side, &AnyRun), lang: Lang) -> Option<&[Outcome; 2]> {

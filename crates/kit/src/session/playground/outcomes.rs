@@ -7,7 +7,7 @@ use crate::session::script::Entry;
 use crate::session::world::state::State;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
-use engine::sim::Input;
+use engine::sim::{Input, Micros};
 
 /// How many of the learner's latest requests are compared.
 const REQUESTS_MAX: usize = 4;
@@ -19,14 +19,7 @@ pub(super) fn outcomes(setup: &Setup, sides: [(&AnyRun, &State); 2], lang: Lang)
         setup.playground.outcome([&setup.starts[side].state, state], run.trace(), lang)
     });
     if both[0].words == both[1].words {
-        let [one, other] = Side::BOTH.map(|side| {
-            let (run, state) = sides[side];
-            let script = &run.branch().script;
-            let acts = &script.0[..script.count_before(state.at.steps)];
-            let latest = acts.iter().rev().take_while(|it| it.step >= setup.starts[side].state.at.steps);
-            let requests = latest.filter(|it| matches!(it.input, Input::Request(..))).take(REQUESTS_MAX);
-            Vec::from_iter(requests.map(|it| (it.at, answer(run, state, it, lang))))
-        });
+        let [one, other] = Side::BOTH.map(|side| answers(setup, side, sides[side], lang));
         for (age, ((at, one), (other_at, other))) in one.into_iter().zip(other).enumerate() {
             let Some((one, other)) = one.zip(other).filter(|(one, other)| at == other_at && one != other) else {
                 continue;
@@ -39,6 +32,20 @@ pub(super) fn outcomes(setup: &Setup, sides: [(&AnyRun, &State); 2], lang: Lang)
         }
     }
     both
+}
+
+/// The time of each of the learner's latest requests, the last first, and what its client has been told.
+pub(super) fn answers(
+    setup: &Setup,
+    side: Side,
+    (run, state): (&AnyRun, &State),
+    lang: Lang,
+) -> Vec<(Micros, Option<String>)> {
+    let script = &run.branch().script;
+    let acts = &script.0[..script.count_before(state.at.steps)];
+    let latest = acts.iter().rev().take_while(|it| it.step >= setup.starts[side].state.at.steps);
+    let requests = latest.filter(|it| matches!(it.input, Input::Request(..))).take(REQUESTS_MAX);
+    requests.map(|it| (it.at, answer(run, state, it, lang))).collect()
 }
 
 /// What the client has been told of a request by the time of a state. `None` if the request has not begun.

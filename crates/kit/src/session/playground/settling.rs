@@ -4,15 +4,18 @@
 //! stay the same for a span (see `run::future`).
 
 use super::other_side::OtherSide;
-use super::outcomes::outcomes;
+use super::outcomes::{answers, outcomes};
 use super::setup::{Setup, Side};
 use crate::session::lesson::playground::Outcome;
 use crate::session::run::any_run::AnyRun;
 use crate::session::run::future::{Future, Halt};
+use crate::session::world::state::State;
 use engine::i18n::Lang;
 use engine::sim::Micros;
 
 const READINGS_PER_ROUND: u64 = 2;
+/// Under random loss, a lucky attempt may succeed only after many that failed, so an outcome has to last longer.
+const SPANS_UNDER_LOSS: u64 = 5;
 
 /// What becomes of a playground's outcomes, unless the learner acts again.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -28,10 +31,24 @@ pub enum OutcomesAhead {
     KeepChanging(Micros),
 }
 
-pub(super) type Verdicts = [Outcome; 2];
+#[derive(PartialEq)]
+pub(super) struct Verdicts {
+    outcomes: [Outcome; 2],
+    /// After acts of the learner's own, what the clients have been told. The end of a request is part of the ending.
+    answers: Vec<(Micros, Option<String>)>,
+}
 
-/// The verdicts of outcomes in English. A digit that follows a letter belongs to a name, and stays.
-pub(super) fn verdicts(outcomes: &[Outcome; 2]) -> Verdicts {
+impl Verdicts {
+    /// The outcomes are in English. Each side is a run, and a state that it has been in.
+    pub fn new(setup: &Setup, sides: [(&AnyRun, &State); 2], outcomes: &[Outcome; 2], has_own_acts: bool) -> Self {
+        let told = Side::BOTH.into_iter().filter(|_| has_own_acts);
+        let answers = told.flat_map(|side| answers(setup, side, sides[side], Lang::En)).collect();
+        Self { outcomes: without_counts(outcomes), answers }
+    }
+}
+
+/// A digit that follows a letter belongs to a name, and stays.
+fn without_counts(outcomes: &[Outcome; 2]) -> [Outcome; 2] {
     outcomes.each_ref().map(|outcome| {
         let (mut words, mut is_in_name) = (String::new(), false);
         for letter in outcome.words.chars() {
@@ -50,12 +67,13 @@ pub(super) struct Settling {
     catching_up: Option<(Side, OtherSide)>,
     readings: Vec<(Micros, Verdicts)>,
     is_exhausted: bool,
+    pub has_own_acts: bool,
 }
 
 impl Settling {
-    pub fn new(runs: [&AnyRun; 2], from: Micros, catching_up: Option<(Side, OtherSide)>) -> Self {
+    pub fn new(runs: [&AnyRun; 2], from: Micros, catching_up: Option<(Side, OtherSide)>, has_own_acts: bool) -> Self {
         let futures = runs.map(|run| Future::of_branch(run, from));
-        Self { from, futures, catching_up, readings: Vec::new(), is_exhausted: false }
+        Self { from, futures, catching_up, readings: Vec::new(), is_exhausted: false, has_own_acts }
     }
 
     /// Whether it has to begin again in order to judge the time `at`.
@@ -69,7 +87,11 @@ impl Settling {
     }
 
     fn span(&self) -> Micros {
-        self.futures[0].run.span()
+        let run = &self.futures[0].run;
+        let network = run.state.world.network();
+        let mut links = network.special().map(|(.., link)| link).chain([network.default_settings()]);
+        let is_lossy = links.any(|link| link.loss_ppm > 0);
+        Micros(run.span().0 * if is_lossy { SPANS_UNDER_LOSS } else { 1 })
     }
 
     /// Reads on to two spans after the time `at`, until that is done or it is `time_to_stop`. Returns whether it is done.
@@ -92,7 +114,8 @@ impl Settling {
             }
             if !self.is_exhausted {
                 let sides = self.futures.each_ref().map(|it| (&it.run, &it.run.state));
-                self.readings.push((next, verdicts(&outcomes(setup, sides, Lang::En))));
+                self.readings
+                    .push((next, Verdicts::new(setup, sides, &outcomes(setup, sides, Lang::En), self.has_own_acts)));
             }
         }
         true
