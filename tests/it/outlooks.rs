@@ -252,6 +252,7 @@ fn a_promise_that_the_trial_refutes_gives_way_to_what_was_seen() {
     );
     let slow = [("latency all fixed 250ms", 0)];
     check("transactions", &[], &slow, &["3 of 3 banks", "no new transfer", "longer than the coordinator's timeout"]);
+    check("voting", &[], &[("loss all 90%", 0)], &["gets the right result rarely, if at all."]);
     check("voting", &[("mode", 2)], &[("drift G2 +900%", 0)], &["is obeyed by all loyal lieutenants only at times"]);
 }
 

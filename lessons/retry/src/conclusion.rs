@@ -188,8 +188,8 @@ fn request_outcome(aftermath: &Aftermath<Retry>, lang: Lang) -> Option<Conclusio
         return Some(
             say!(
                 lang,
-                "Too many of its latest calls failed, so the client's breaker is open. It tries again after a pause.",
-                "最近的调用失败太多，所以客户端的断路器断开了，要等一段时间才会再试。"
+                "Too many of its latest calls failed, so the client's breaker is open. It allows calls again after a pause.",
+                "最近的调用失败太多，所以客户端的断路器断开了，要等一段时间才会再放行调用。"
             )
             .into(),
         );

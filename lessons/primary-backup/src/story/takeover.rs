@@ -93,7 +93,7 @@ fn log(world: &World<Store>, id: NodeId) -> &[Record] {
 fn outcome(played: &Played<Store>, lang: Lang) -> Outcome {
     let appointed = book(played.world).and_then(|book| book.view.first());
     let Some(primary) = played.world.player(PRIMARY_ROLE).filter(|id| Some(*id) == appointed) else {
-        return Outcome::neutral(say!(lang, "no server has taken over", "没有服务器接管"));
+        return Outcome::neutral(say!(lang, "the appointed primary is not serving", "被指定的主节点没有在服务"));
     };
     // Each write from the start or confirmed since counts as lost, until it is found in the primary's log.
     let (mut asked, mut is_lost) = (LiteMap::new_vec(), LiteMap::new_vec());

@@ -113,11 +113,18 @@ impl Trials {
         let sides = names(Served::Steadily).next().zip(names(Served::Never).find(|name| !sentences.contains(name)));
         let seen = match (evidence.best(), sides) {
             (Some(Served::Never), _) => {
-                let seen = say!(
-                    lang,
-                    "In the next {span}, no new {noun} {verb}.",
-                    "接下来的 {span} 内，新的{noun}都不会{verb}。"
-                );
+                let seen = match run.has_lossy_link() {
+                    true => say!(
+                        lang,
+                        "In the next {span}, a new {noun} {verb} rarely, if at all.",
+                        "接下来的 {span} 内，新的{noun}很难{verb}，也可能完全不行。"
+                    ),
+                    false => say!(
+                        lang,
+                        "In the next {span}, no new {noun} {verb}.",
+                        "接下来的 {span} 内，新的{noun}都不会{verb}。"
+                    ),
+                };
                 Some(joined(seen, obstacle, lang))
             }
             (Some(Served::Sometimes), _) => Some(say!(

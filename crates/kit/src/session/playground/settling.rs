@@ -88,10 +88,7 @@ impl Settling {
 
     fn span(&self) -> Micros {
         let run = &self.futures[0].run;
-        let network = run.state.world.network();
-        let mut links = network.special().map(|(.., link)| link).chain([network.default_settings()]);
-        let is_lossy = links.any(|link| link.loss_ppm > 0);
-        Micros(run.span().0 * if is_lossy { SPANS_UNDER_LOSS } else { 1 })
+        Micros(run.span().0 * if run.has_lossy_link() { SPANS_UNDER_LOSS } else { 1 })
     }
 
     /// Reads on to two spans after the time `at`, until that is done or it is `time_to_stop`. Returns whether it is done.

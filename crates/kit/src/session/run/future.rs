@@ -81,6 +81,13 @@ impl AnyRun {
     pub(crate) fn span(&self) -> Micros {
         rounded_down(Micros(self.round().0.saturating_mul(ROUNDS_PER_SPAN)))
     }
+
+    /// Whether some link loses messages by chance, so that a request at another moment may fare otherwise.
+    pub(crate) fn has_lossy_link(&self) -> bool {
+        let network = self.state.world.network();
+        let mut links = network.special().map(|(.., link)| link).chain([network.default_settings()]);
+        links.any(|link| link.loss_ppm > 0)
+    }
 }
 
 /// To one significant digit.
