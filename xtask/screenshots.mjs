@@ -241,7 +241,7 @@ async function makeExam(page, lang, texts) {
 async function sendReceipt(page, texts) {
   await open(page, '#/challenges/retry/charged-twice', '.node');
   const forward = page.locator('[data-role=forward]');
-  for (const button of [page.getByRole('button', { name: texts.pay }), forward, forward]) {
+  for (const button of [page.getByRole('button', { name: texts.pay }), forward]) {
     await button.click();
     await page.waitForSelector('.challenge[data-playing=true]');
     await page.waitForSelector('.challenge[data-playing=false]');

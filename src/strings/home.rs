@@ -22,7 +22,7 @@ tables! {
     hero_other: "You broke something else. See what happens.", "你制造了另一种故障，看看会怎样。";
     hero_spared: "No double charge so far. Try dropping the reply.", "目前没有重复扣款。再试一次，把回复丢弃。";
     hero_again: "Again", "再来一次";
-    hero_fix: "See the fix", "看看怎么修复";
+    hero_fix: "Repair it", "去修复它";
     featured: "Five algorithms to know", "值得掌握的五个算法";
     featured_note: "Each has stories, playgrounds and a lecture plan.", "每个都配有故事、试验场和讲课方案。";
     all_lessons: "All lessons ↓", "各课一览 ↓";

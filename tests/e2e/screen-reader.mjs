@@ -130,13 +130,14 @@ const JOURNEYS = {
     const { page } = visit;
     const forward = page.locator('[data-role=forward]');
     await use(visit.button('Pay 5'));
-    assert.match((await use(forward)) + (await use(forward)), /charges/);
+    assert.match(await use(forward), /charges/);
     await use(visit.button('Drop a message…'));
     assert.match(await reach(page.locator('.message.named [data-pick]')), /receipt/);
     let speech = await use(page.locator('.message.named [data-pick]'));
-    for (let press = 0; press < 4; press++) speech = await use(forward);
+    for (let press = 0; press < 2; press++) speech = await use(forward);
     assert.match(speech + logged(await orca.heard()), /Solved: One payment is charged twice/);
-    assert.match((await use(page.locator('[data-role=replay]'))) + logged(await orca.heard()), /never charged twice/);
+    await use(page.locator('[data-role=repair]'));
+    assert.match((await use(page.locator('[data-role=patch]').last())) + logged(await orca.heard()), /idempotency key/);
   },
 
   async 'a solved task is handed in'(visits) {

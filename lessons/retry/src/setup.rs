@@ -73,6 +73,16 @@ broken! {
         example_settings: ["clients" = 1],
         example_seed: 4,
     }
+    // `protocol` adds this variant's spare bit.
+    Variant::None => {
+        id: "key-in-memory",
+        label: ("Keys only in memory", "幂等键只记在内存里"),
+        settings: ["ask_every_ms" = 300],
+        breaks: "charged-once",
+        found_within_runs: 100,
+        example_settings: ["clients" = 1],
+        example_seed: 24,
+    }
 }
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
@@ -116,6 +126,9 @@ impl Lesson for RetryLesson {
         }
         if params.edition(&PARAMS) < 3 {
             variants = variants.and(crate::protocol::BEFORE_THIRD_EDITION);
+        }
+        if params.broken_variant(&PARAMS).is_some_and(|variant| variant.name == "key-in-memory") {
+            variants = variants.and(crate::protocol::KEY_IN_MEMORY);
         }
         Retry {
             clients: count("clients"),

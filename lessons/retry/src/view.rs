@@ -12,7 +12,8 @@ use super::setup::PARAMS;
 use super::{outlook, spans, words};
 use crate::protocol::policy::breaker::{Breaker, BreakerState};
 use crate::protocol::{
-    BACKUP, Budget, Client, Disk, FIRST_CLIENT, LogEntry, Node, OPERATOR, Op, Retry, SERVICE, Service, Stage,
+    BACKUP, Budget, Client, Disk, FIRST_CLIENT, KEY_IN_MEMORY, LogEntry, Node, OPERATOR, Op, Retry, SERVICE, Service,
+    Stage,
 };
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
@@ -171,7 +172,7 @@ pub fn node(world: &World<Retry>, id: NodeId, lang: Lang, facts: &mut NodeFacts)
     }
     match (id, node) {
         (SERVICE, _) => {
-            let rows = || service_rows(disk, node.and_then(Node::service), lang);
+            let rows = || service_rows(world.protocol(), disk, node.and_then(Node::service), lang);
             facts.tint(tints::SERVICE).inspect(rows);
         }
         (BACKUP, _) => {
@@ -233,14 +234,16 @@ fn breaker_labels(client: &Client, lang: Lang) -> (&'static str, &'static str) {
     }
 }
 
-fn service_rows(disk: &Disk, service: Option<&Service>, lang: Lang) -> Vec<ViewRow> {
+fn service_rows(retry: &Retry, disk: &Disk, service: Option<&Service>, lang: Lang) -> Vec<ViewRow> {
     let stored = |en, zh, count: u64| disk_row(lang.pick(en, zh), count.to_string());
     let counted = |en, zh, count: u64| memory_row(lang.pick(en, zh), count.to_string());
-    let mut rows = vec![
-        stored("charges", "扣款次数", disk.charges),
-        stored("charged amount", "扣款总额", disk.charged),
-        stored("idempotency keys", "幂等键", disk.receipts.len() as u64),
-    ];
+    let mut rows =
+        vec![stored("charges", "扣款次数", disk.charges), stored("charged amount", "扣款总额", disk.charged)];
+    let key_count = disk.receipts.len() as u64;
+    match retry.variants.contains(KEY_IN_MEMORY) {
+        true => rows.extend(service.map(|_| counted("idempotency keys", "幂等键", key_count))),
+        false => rows.push(stored("idempotency keys", "幂等键", key_count)),
+    }
     if let Some(service) = service {
         let busy = service.workers.iter().flatten().count();
         let busy = format!("{busy}/{}", service.workers.len());

@@ -17,7 +17,7 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name }).wa
 const controlCount = (page) => page.locator('a:visible, button:visible').count();
 
 export default {
-  async 'a finger solves the first challenge while the stage moves, and sees its moves fail on the fix'(visits) {
+  async 'a finger solves the first challenge while the stage moves, tries each patch, and breaks the one with a hole'(visits) {
     const visit = await visits.visit({ ...PHONE, path: '#/challenges' });
     const { page } = visit;
     const tap = async (control) => {
@@ -42,11 +42,31 @@ export default {
     assert.match(await page.textContent('#announcer'), /Solved: One payment is charged twice/);
     assert.deepEqual(await findings(page), []);
 
-    await tap(visit.button('Try my moves on the fix'));
-    await heading(page, 'The fix held');
+    const patch = (hasText) => page.locator('[data-role=patch]', { hasText });
+    await tap(visit.button('Now repair it'));
+    assert.match(await patch('Wait longer').locator('del').textContent(), /wait 250 ms/);
+    assert.deepEqual(await findings(page), []);
+    await tap(patch('Wait longer'));
+    await heading(page, 'It still breaks');
+    await tap(visit.button('Choose again'));
+    assert.match(await patch('Wait longer').innerText(), /did not help/);
+    await tap(patch('Store each'));
+    await heading(page, 'This is an idempotency key');
     assert.match(await page.innerText('.challenge__text'), /recognises request 1 of the client by its key.*The price\. /s);
+    await page.locator('[data-state=held]').waitFor();
+
+    await tap(visit.button('Break another patch'));
+    await page.reload();
+    await page.getByText('round 2').waitFor();
+    for (const control of [visit.button('Pay 5'), page.locator(FORWARD), visit.button('Drop a message…')]) await tap(control);
+    await tap(page.locator('[data-role=target]'));
+    for (const name of ['Crash the service', 'Restart the service', 'Go on', 'Go on']) await tap(visit.button(name));
+    await heading(page, 'You broke the patch too');
+    await tap(visit.button('Now repair it'));
+    assert.match(await patch('Remember each').innerText(), /you broke it/);
+    await tap(patch('Store each'));
     await tap(visit.button('Try to break it'));
-    await heading(page, 'With a key: try to break it');
+    await heading(page, /Break “Store each/);
     await page.getByRole('link', { name: 'Challenges' }).tap();
     await page.getByRole('link', { name: 'Continue with 2' }).waitFor();
     assert.match(await page.innerText('[data-solved]'), /Charge a customer twice.*2 moves ★/s);

@@ -87,9 +87,9 @@ export default {
     await reply(page).waitFor({ state: 'detached' });
     assert.equal(await page.locator('.hero .message--lost').count(), 1, 'only the lost reply stays');
     assert.deepEqual(await findings(page), []);
-    await page.getByRole('link', { name: 'See the fix' }).click();
+    await page.getByRole('link', { name: 'Repair it' }).click();
     await page.getByRole('heading', { name: 'You broke it' }).waitFor();
-    await page.getByRole('button', { name: 'Try my moves on the fix' }).waitFor();
+    await page.getByRole('button', { name: 'Now repair it' }).waitFor();
     await page.goBack();
     await page.getByRole('link', { name: 'Continue the challenges' }).click();
     await page.getByRole('heading', { name: 'Failed, but charged' }).waitFor();
@@ -137,7 +137,7 @@ export default {
     await page.keyboard.press('Enter');
     assert.equal(await caption(), TWICE);
     await page.keyboard.press('Tab');
-    assert.equal(await page.locator(':focus').innerText(), 'See the fix');
+    assert.equal(await page.locator(':focus').innerText(), 'Repair it');
 
     await page.locator('.hero__start button').press('Enter');
     await page.locator('.hero [data-pick="node-0"]').press('Enter');

@@ -129,6 +129,9 @@ pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
 /// In editions 1 and 2, a client may report "no charge" although a copy of its payment can still be charged.
 pub(crate) const BEFORE_THIRD_EDITION: Variants<Variant> = Variants::of_bits(1 << 62);
 
+/// The broken variant `key-in-memory`: the service's keys do not survive a restart.
+pub(crate) const KEY_IN_MEMORY: Variants<Variant> = Variants::of_bits(1 << 61);
+
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
     pub const ALL: [Self; 5] = [Self::None, Self::NoKey, Self::NoJitter, Self::NoBudget, Self::NeverHalfOpens];
@@ -355,7 +358,7 @@ impl Protocol for Retry {
 
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {
         match cx.me() {
-            SERVICE => Node::Service(self.boot_service()),
+            SERVICE => Node::Service(self.boot_service(disk)),
             BACKUP => Node::Backup(self.boot_backup(disk, cx)),
             OPERATOR => Node::Operator(state::Operator::default()),
             _ => Node::Client(Box::new(self.boot_client(cx))),

@@ -18,7 +18,7 @@ pub fn parse<'a>(hash: &'a str, progress: &Progress) -> Asked<'a> {
     let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
     let id = path.strip_prefix(CHALLENGES).unwrap_or_default().trim_matches('/');
     let (lesson, task) = id.split_once('/').unwrap_or((id, ""));
-    match list::all().find(|it| (it.lesson, it.task) == (lesson, unstuck(task))) {
+    match list::all().find(|it| (it.lesson, it.first.task) == (lesson, unstuck(task))) {
         Some(challenge) => Asked::Challenge(challenge, value(query, "run")),
         None if unstuck(id) == NEXT_CHALLENGE => {
             list::unsolved(progress).map_or(Asked::List, |it| Asked::Challenge(it, None))

@@ -2,8 +2,9 @@
 
 use super::events::{self, Event, Kind};
 use super::playback::{Leg, Playback};
+use super::program::Program;
 use super::tools::{Move, Offer, Situation, ToolButton};
-use super::{Challenge, System, Words, in_lang, setup};
+use super::{Challenge, Round, System, Words, in_lang, setup};
 use crate::checks::Verdict;
 use crate::i18n::{Lang, say};
 use crate::lessons::Opening;
@@ -44,7 +45,6 @@ pub enum Refusal {
 }
 
 pub struct Attempt {
-    pub challenge: &'static Challenge,
     pub system: System,
     run: Box<dyn Session>,
     moves: Vec<Move>,
@@ -52,30 +52,37 @@ pub struct Attempt {
     marks: Vec<Mark>,
 }
 
-/// A run of one of a challenge's systems at time zero, which judges its task. It has the edition of the lesson that
-/// `model` has.
-pub(super) fn open(challenge: &Challenge, system: System, opening: &Opening, model: &Params) -> Box<dyn Session> {
-    let fix = challenge.fix.as_ref().filter(|_| system == System::Repaired).map_or("", |fix| fix.settings);
+/// A run of a system at time zero, which judges its round's task. It has the edition of the lesson that `model` has.
+pub(super) fn open(system: System, opening: &Opening, model: &Params) -> Box<dyn Session> {
+    let System { challenge, round, patch } = system;
     let has_editions = opening.params.iter().any(|spec| spec.key == EDITION);
     let edition = if has_editions { format!("{EDITION}={}", model.edition(opening.params)) } else { String::new() };
-    let run = setup::open(opening, challenge.task, &[challenge.settings, fix, &edition]);
-    let mut run = run.and_then(|run| judging_task(&*run, challenge.task)).expect("every challenge opens in the tests");
+    let settings = [challenge.settings, round.settings, patch.map_or("", |patch| patch.settings), &edition];
+    let run = setup::open(opening, challenge.first.task, &settings);
+    let mut run = run.and_then(|run| judging_task(&*run, round.task)).expect("every system opens in the tests");
     run.set_questions(false);
     run
 }
 
-/// Takes a run back to the step that reached a challenge's goal. False if none did.
-pub(super) fn stop_at_goal(run: &mut dyn Session, challenge: &Challenge) -> bool {
-    let Some(step) = goal_step(run, challenge) else { return false };
+pub(super) fn play_script(run: &mut dyn Session, script: &str) {
+    let script = parse(script, &NamesOf(run)).ok();
+    script.and_then(|script| play(run, &script).ok()).expect("every challenge's scripts play in the tests");
+}
+
+/// Takes a run back to the step that reached a round's goal. False if none did.
+pub(super) fn stop_at_goal(run: &mut dyn Session, round: &Round) -> bool {
+    goal_step(run, round).map(|step| stop_at(run, step)).is_some()
+}
+
+pub(super) fn stop_at(run: &mut dyn Session, step: u32) {
     run.seek(step);
     let now = run.status().now;
     run.take_back(step, now);
-    true
 }
 
-pub(super) fn goal_step(run: &dyn Session, challenge: &Challenge) -> Option<u32> {
-    let solved = run.tasks().iter().find(|it| it.id == challenge.task)?.solved;
-    solved.filter(|step| challenge.is_win.is_none_or(|is_win| is_win(run, *step)))
+pub(super) fn goal_step(run: &dyn Session, round: &Round) -> Option<u32> {
+    let solved = run.tasks().iter().find(|it| it.id == round.task)?.solved;
+    solved.filter(|step| round.is_win.is_none_or(|is_win| is_win(run, *step)))
 }
 
 fn fork(run: &dyn Session) -> Box<dyn Session> {
@@ -89,43 +96,43 @@ impl Clone for Attempt {
 }
 
 impl Attempt {
-    pub fn new(challenge: &'static Challenge, system: System, opening: &Opening) -> Self {
-        Self::in_edition_of(challenge, system, opening, &Params::defaults(opening.params))
+    pub fn new(system: System, opening: &Opening) -> Self {
+        Self::in_edition_of(system, opening, &Params::defaults(opening.params))
     }
 
-    pub(super) fn in_edition_of(
-        challenge: &'static Challenge,
-        system: System,
-        opening: &Opening,
-        model: &Params,
-    ) -> Self {
-        let mut run = open(challenge, system, opening, model);
-        let start = parse(challenge.start, &NamesOf(&*run)).ok();
-        start.and_then(|start| play(&mut *run, &start).ok()).expect("every challenge starts in the tests");
-        let mut attempt = Self { challenge, system, run, moves: Vec::new(), marks: Vec::new() };
+    pub(super) fn in_edition_of(system: System, opening: &Opening, model: &Params) -> Self {
+        let mut run = open(system, opening, model);
+        play_script(&mut *run, system.challenge.start);
+        let mut attempt = Self { system, run, moves: Vec::new(), marks: Vec::new() };
         attempt.mark();
         attempt
     }
 
-    /// The attempt that a link was made of, in the link's edition. Its moves are made anew, so that none counts which
-    /// the tools do not offer.
+    /// The attempt that a link was made of, in the link's edition. Its settings tell which system was played.
     pub fn of_link(challenge: &'static Challenge, link: &str, opening: &Opening) -> Result<Self, Refusal> {
         let shared = (opening.open_link)(link).map_err(|_| Refusal::Damaged)?;
-        let begin = |system| Self::in_edition_of(challenge, system, opening, shared.params());
-        let mut both = [System::Flawed, System::Repaired].into_iter().map(begin);
-        let is_same = |it: &Self| (it.run.params(), it.run.seed()) == (shared.params(), shared.seed());
-        let mut attempt = both.find(is_same).ok_or(Refusal::OtherRun)?;
+        // Where two rounds have the same settings, a link does not tell whose tools attacked the fix.
+        let fixed = challenge.rounds().filter_map(|system| Some(system.with(challenge.fix()?)));
+        let mut systems = challenge.rounds().chain(Vec::from_iter(fixed).into_iter().rev());
+        let repeated = |system| Self::in_edition_of(system, opening, shared.params()).repeating(&*shared);
+        systems.find_map(repeated).ok_or(Refusal::OtherRun)
+    }
+
+    /// Makes the moves of another run anew, so that none counts which the tools do not offer.
+    fn repeating(self, shared: &dyn Session) -> Option<Self> {
+        let mut attempt =
+            Some(self).filter(|it| (it.run.params(), it.run.seed()) == (shared.params(), shared.seed()))?;
         let script = shared.script().0;
-        let mut entries = script.strip_prefix(&attempt.run.script().0[..]).ok_or(Refusal::OtherRun)?;
+        let mut entries = script.strip_prefix(&attempt.run.script().0[..])?;
         while let Some(first) = entries.first() {
             attempt.go_to(first.step, first.at);
-            let offer = attempt.offer_of(entries).ok_or(Refusal::OtherRun)?;
+            let offer = attempt.offer_of(entries)?;
             attempt.inject(&offer);
             attempt.mark();
             entries = &entries[offer.inputs.len()..];
         }
         attempt.go_to(shared.status().step, shared.status().now);
-        Ok(attempt)
+        Some(attempt)
     }
 
     fn go_to(&mut self, step: u32, at: Micros) {
@@ -153,12 +160,20 @@ impl Attempt {
         &*self.run
     }
 
+    pub fn round(&self) -> &'static Round {
+        self.system.round
+    }
+
+    fn program(&self) -> Program {
+        Program::of(self.system)
+    }
+
     pub fn move_count(&self) -> usize {
         self.moves.len()
     }
 
     pub fn is_solved(&self) -> bool {
-        goal_step(self.run(), self.challenge).is_some()
+        goal_step(self.run(), self.round()).is_some()
     }
 
     pub fn can_undo(&self) -> bool {
@@ -175,32 +190,32 @@ impl Attempt {
     }
 
     fn situation(&self, lang: Lang) -> Situation<'_> {
-        Situation { run: self.run(), picture: &self.challenge.picture, moves: &self.moves, lang }
+        Situation { run: self.run(), picture: &self.round().picture, moves: &self.moves, lang }
     }
 
     pub fn buttons(&self, lang: Lang) -> Vec<ToolButton> {
         let situation = self.situation(lang);
-        self.challenge.tools.iter().enumerate().map(|(index, tool)| situation.button(index, tool)).collect()
+        self.round().tools.iter().enumerate().map(|(index, tool)| situation.button(index, tool)).collect()
     }
 
     /// The events of the last press.
     fn latest_events(&self) -> Vec<Event> {
         let before = self.marks.iter().nth_back(1);
-        before.map_or_else(Vec::new, |before| events::since(self.run(), before.step, &self.challenge.picture))
+        before.map_or_else(Vec::new, |before| events::since(self.run(), before.step, &self.round().picture))
     }
 
     /// At most `count` sentences on what the last press has brought. A crowd's events are too many to tell.
     pub fn news(&self, count: usize, lang: Lang) -> Vec<String> {
-        let (picture, mut events) = (&self.challenge.picture, self.latest_events());
+        let (picture, mut events) = (&self.round().picture, self.latest_events());
         // A span of time has too many messages to name one.
-        events.retain(|event| self.challenge.pace.step.is_none() || event.kind >= Kind::MinorNote);
+        events.retain(|event| self.round().pace.step.is_none() || event.kind >= Kind::MinorNote);
         let is_move = self.marks.iter().nth_back(1).is_none_or(|before| before.move_count < self.moves.len());
         if let Some(harm) = self.violation(lang).filter(|_| is_move && self.is_solved()) {
             return vec![harm];
         }
         if events.is_empty() && !is_move {
             let sentence = |(name, step)| say!(lang, "{name}'s step: {}.", "{name} 的步骤：{}。", in_lang(step, lang));
-            return picture.present_steps(self.run(), self.system).into_iter().map(sentence).take(count).collect();
+            return self.program().present_steps(self.run()).into_iter().map(sentence).take(count).collect();
         }
         events::headline(self.run(), &events, if picture.crowd.is_some() { 0 } else { count }, lang)
     }
@@ -215,9 +230,9 @@ impl Attempt {
 
     /// Why what has happened since the last move does not count.
     pub fn near_miss(&self) -> Option<Words> {
-        let miss = self.challenge.near_miss.as_ref().filter(|_| self.system == System::Flawed && !self.is_solved())?;
+        let miss = self.round().near_miss.as_ref().filter(|_| self.system.id().is_some() && !self.is_solved())?;
         let before = self.marks.iter().rfind(|mark| mark.move_count < self.moves.len())?;
-        let events = events::since(self.run(), before.step, &self.challenge.picture);
+        let events = events::since(self.run(), before.step, &self.round().picture);
         events::find(self.run(), &events, miss.event).map(|_| miss.why)
     }
 
@@ -225,15 +240,15 @@ impl Attempt {
     /// node's next step is an event too. It runs a copy ahead.
     fn next_times(&self) -> Vec<Micros> {
         let (mut copy, end) = (fork(self.run()), self.run.status().now + HORIZON);
-        let (picture, mut times) = (&self.challenge.picture, Vec::new());
-        let steps_before = picture.present_steps(self.run(), self.system);
+        let (picture, mut times) = (&self.round().picture, Vec::new());
+        let steps_before = self.program().present_steps(self.run());
         loop {
             let status = copy.status();
             let Some(at) = status.next_at.filter(|at| *at <= end && copy.step()) else { return times };
             let events = events::since(&*copy, status.step, picture);
             let stops = events.iter().any(|event| event.kind != Kind::Loss)
-                || !self.is_solved() && goal_step(&*copy, self.challenge).is_some()
-                || picture.present_steps(&*copy, self.system) != steps_before;
+                || !self.is_solved() && goal_step(&*copy, self.round()).is_some()
+                || self.program().present_steps(&*copy) != steps_before;
             if (stops || !events.is_empty()) && times.last() != Some(&at) {
                 times.push(at);
             }
@@ -258,7 +273,7 @@ impl Attempt {
 
     /// Plays to the next event, or one step of time. `None` if no event comes within the [`HORIZON`].
     pub fn step(&mut self) -> Option<Playback> {
-        match self.challenge.pace.step {
+        match self.round().pace.step {
             Some(span) => self.wait(span),
             None => Some(self.legs_to_event()).filter(|legs| !legs.is_empty()).map(|legs| self.play(legs)),
         }
@@ -267,7 +282,7 @@ impl Attempt {
     /// Plays to the next moment at which a choice matters, or to the last event if none comes soon. `None` if no event does.
     pub fn go_on(&mut self) -> Option<Playback> {
         let (times, stop) = self.times_to_choice();
-        let pace = self.challenge.pace;
+        let pace = self.round().pace;
         if pace.step.is_some() {
             return self.wait(stop.map_or(pace.span_max, |at| at - self.run.status().now));
         }
@@ -279,19 +294,19 @@ impl Attempt {
 
     /// The times of the events up to the next choice, and that choice's time if one comes. It runs a copy ahead.
     fn times_to_choice(&self) -> (Vec<Micros>, Option<Micros>) {
-        let Challenge { picture, pace, .. } = self.challenge;
+        let Round { picture, pace, .. } = self.round();
         let (mut copy, end, mut times) = (fork(self.run()), self.run.status().now + pace.span_max, Vec::new());
-        let can_strike = !self.situation(Lang::En).has_lasting_fault(self.challenge.tools);
+        let can_strike = !self.situation(Lang::En).has_lasting_fault(self.round().tools);
         let stops = Vec::from_iter(pace.results.iter().chain(pace.openings.iter().filter(|_| can_strike)));
-        let steps_before = picture.present_steps(self.run(), self.system);
+        let steps_before = self.program().present_steps(self.run());
         // A crowd's events are too many to read, and the run stops at the goal anyway.
         while pace.step.is_none() || !stops.is_empty() {
             let status = copy.status();
             let Some(at) = status.next_at.filter(|at| *at <= end && copy.step()) else { break };
             let events = events::since(&*copy, status.step, picture);
             let is_choice = stops.iter().any(|stop| events::find(&*copy, &events, **stop).is_some())
-                || can_strike && picture.present_steps(&*copy, self.system) != steps_before
-                || goal_step(&*copy, self.challenge).is_some();
+                || can_strike && self.program().present_steps(&*copy) != steps_before
+                || goal_step(&*copy, self.round()).is_some();
             if (is_choice || !events.is_empty()) && times.last() != Some(&at) {
                 times.push(at);
             }
@@ -331,14 +346,14 @@ impl Attempt {
 
     /// If the goal has been reached, stops the run where the harm is seen. Returns the goal's time, and the way on.
     fn finish(&mut self) -> Option<(Micros, Vec<Leg>)> {
-        let goal = stop_at_goal(&mut *self.run, self.challenge).then(|| self.run.status())?;
-        let (mut ahead, mut legs) = (self.challenge.evidence.map(|pattern| (self.clone(), pattern)), Vec::new());
+        let goal = stop_at_goal(&mut *self.run, self.system.round).then(|| self.run.status())?;
+        let (mut ahead, mut legs) = (self.round().evidence.map(|pattern| (self.clone(), pattern)), Vec::new());
         while let Some((copy, pattern)) = ahead.as_mut().filter(|_| legs.len() < EVIDENCE_LEGS_MAX) {
             let further = copy.legs_to_event();
             let Some(last) = further.last() else { break };
             copy.run.advance(last.until, STEPS_MAX);
             legs.extend(further);
-            if events::find(copy.run(), &events::since(copy.run(), goal.step, &copy.challenge.picture), *pattern)
+            if events::find(copy.run(), &events::since(copy.run(), goal.step, &copy.round().picture), *pattern)
                 .is_some()
             {
                 self.run = fork(copy.run());
@@ -351,7 +366,7 @@ impl Attempt {
     /// A message that has only just left is hard to see. So the run goes on, half of the way to the next event.
     fn resting_time(&self) -> Option<Micros> {
         let mut flying = in_flight(self.run(), Lang::En).into_iter().flat_map(|row| row.messages);
-        let has_just_left = self.challenge.pace.step.is_none() && flying.any(|id| self.run.on_its_way(id) == Some(0));
+        let has_just_left = self.round().pace.step.is_none() && flying.any(|id| self.run.on_its_way(id) == Some(0));
         let (now, next_at) = (self.run.status().now, *has_just_left.then(|| self.next_times())?.first()?);
         Some(now + Micros((next_at - now).0 / 2)).filter(|at| *at > now)
     }

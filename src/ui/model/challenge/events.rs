@@ -24,6 +24,7 @@ pub enum Kind {
 pub struct Event {
     pub record: RecordId,
     pub at: Micros,
+    pub step: u32,
     pub kind: Kind,
 }
 
@@ -63,8 +64,9 @@ pub fn since(run: &dyn Session, step: u32, picture: &Picture) -> Vec<Event> {
         }
     };
     let records = reader.records().rev().take_while(|record| record.step >= step);
-    let mut events =
-        Vec::from_iter(records.filter_map(|it| Some(Event { record: it.id, at: it.at, kind: kind(it.id)? })));
+    let mut events = Vec::from_iter(
+        records.filter_map(|it| Some(Event { record: it.id, at: it.at, step: it.step, kind: kind(it.id)? })),
+    );
     events.reverse();
     events
 }

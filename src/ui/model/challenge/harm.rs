@@ -1,6 +1,6 @@
 //! The line that shows a challenge's harm: what was promised or believed, beside the fact.
 
-use super::{Challenge, attempt};
+use super::{Round, attempt};
 use crate::i18n::Lang;
 use crate::questions::Told;
 use crate::scene::Piece;
@@ -25,10 +25,9 @@ pub struct Harm {
 }
 
 impl Harm {
-    pub fn of(challenge: &Challenge, run: &dyn Session, lang: Lang) -> Self {
-        let is_solved = attempt::goal_step(run, challenge).is_some();
-        RunReader::of(run)
-            .map_or_else(Self::default, |reader| (challenge.harm)(Reading { run, reader, is_solved, lang }))
+    pub fn of(round: &Round, run: &dyn Session, lang: Lang) -> Self {
+        let is_solved = attempt::goal_step(run, round).is_some();
+        RunReader::of(run).map_or_else(Self::default, |reader| (round.harm)(Reading { run, reader, is_solved, lang }))
     }
 
     pub fn new(promise: (impl Into<String>, impl ToString), fact: (impl Into<String>, impl ToString)) -> Self {

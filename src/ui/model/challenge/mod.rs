@@ -1,4 +1,4 @@
-//! Challenges: tasks for someone who has had no course, each with a prepared start, a few tools and a fix.
+//! Challenges: tasks for someone who has had no course, each with a prepared start, a few tools and patches.
 //!
 //! A [`Challenge`] is a row of `list/`. An [`Attempt`](attempt::Attempt) is a run of one, which stands still until the
 //! learner makes a *move* with a tool, or lets time pass.
@@ -6,13 +6,14 @@
 pub mod address;
 pub mod attempt;
 mod events;
-pub mod fix;
 pub mod harm;
 pub mod list;
 pub mod names;
 pub mod picture;
 pub mod playback;
+pub mod program;
 pub mod progress;
+pub mod replay;
 pub mod setup;
 pub mod terms;
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -25,6 +26,8 @@ use crate::sim::Micros;
 use events::Pattern;
 use harm::{Harm, Reading};
 use picture::Picture;
+use program::Line;
+use progress::Progress;
 use terms::Term;
 use tools::Tool;
 
@@ -37,21 +40,65 @@ pub fn in_lang((english, chinese): Words, lang: Lang) -> &'static str {
 
 pub struct Challenge {
     pub lesson: &'static str,
-    pub task: &'static str,
-    /// What it sets besides the task's settings, as `key=value` with spaces between.
+    /// What it sets besides the settings of the first round's task, as `key=value` with spaces between.
     pub settings: &'static str,
     /// The script that has run before the first move.
     pub start: &'static str,
+    pub title: Words,
+    pub program: &'static [Line],
+    /// The terms of its events that no other text defines. Those that come first are shown first.
+    pub terms: &'static [Term],
+    pub first: Round,
+    /// Why the patch that holds does so, or why there is none.
+    pub remedy: Words,
+    /// If there are several, the learner chooses among them.
+    pub patches: &'static [Patch],
+}
+
+impl Challenge {
+    /// Its name in addresses and in the stored progress.
+    pub fn id(&self) -> String {
+        format!("{}/{}", self.lesson, self.first.task)
+    }
+
+    pub fn unpatched(&'static self) -> System {
+        System { challenge: self, round: &self.first, patch: None }
+    }
+
+    /// The systems that can be broken: the unpatched one, and then each patch with a hole.
+    pub fn rounds(&'static self) -> impl Iterator<Item = System> {
+        let holes = self.patches.iter().filter(|patch| matches!(patch.class, Class::Hole { .. }));
+        [self.unpatched()].into_iter().chain(holes.map(|patch| self.unpatched().with(patch)))
+    }
+
+    /// The patch that holds.
+    pub fn fix(&self) -> Option<&'static Patch> {
+        self.patches.iter().find(|patch| matches!(patch.class, Class::Holds { .. }))
+    }
+
+    /// Whether no patch holds, and the learner has broken them all.
+    pub fn is_beyond_repair(&'static self, progress: &Progress) -> bool {
+        self.fix().is_none() && self.rounds().skip(1).all(|system| system.moves(progress).is_some())
+    }
+
+    pub fn offers_choice(&self) -> bool {
+        self.patches.len() > 1
+    }
+}
+
+/// A goal, and the tools to reach it.
+pub struct Round {
+    /// The lesson's task that judges it.
+    pub task: &'static str,
+    /// What its tools need besides the challenge's settings.
+    pub settings: &'static str,
     pub picture: Picture,
     pub tools: &'static [Tool],
     pub pace: Pace,
-    /// The fewest moves known to solve it.
+    /// The fewest moves known to win it.
     pub best_moves: usize,
-    pub title: Words,
-    /// What the system does, and what is weak about it.
+    /// What the system does. It leads up to the lines of the program that are on no card.
     pub system: Words,
-    /// The terms of its events that `system` does not define. Those that come first are shown first.
-    pub terms: &'static [Term],
     pub goal: Words,
     pub harm: fn(Reading) -> Harm,
     /// A question, and then what to do.
@@ -59,27 +106,10 @@ pub struct Challenge {
     pub near_miss: Option<NearMiss>,
     /// If the harm is seen only after the task's goal is reached: the event that shows it.
     pub evidence: Option<Pattern>,
-    /// If the task counts runs that the challenge does not: whether a run that solved it at this step is a win.
+    /// If the task counts runs that the round does not: whether a run that solved it at this step is a win.
     pub is_win: Option<fn(&dyn Session, u32) -> bool>,
     /// What went wrong, in words that are true of every solution.
     pub flaw: Words,
-    /// The fix, or why there is none.
-    pub remedy: Words,
-    pub fix: Option<Fix>,
-}
-
-/// There is only one of each.
-impl PartialEq for Challenge {
-    fn eq(&self, other: &Self) -> bool {
-        core::ptr::eq(self, other)
-    }
-}
-
-impl Challenge {
-    /// Its name in addresses and in the stored progress.
-    pub fn id(&self) -> String {
-        format!("{}/{}", self.lesson, self.task)
-    }
 }
 
 /// How the learner lets time pass. *Go on* plays to the next moment at which a choice matters, and *One step* less far.
@@ -118,27 +148,73 @@ pub struct NearMiss {
     pub why: Words,
 }
 
-/// The repaired system.
-pub struct Fix {
+/// A change to a challenge's unpatched system.
+pub struct Patch {
+    pub name: Words,
     /// What it changes in the challenge's settings.
     pub settings: &'static str,
-    /// The names of the flawed system and of the repaired one.
-    pub names: [Words; 2],
-    /// The result of a run that reaches the goal, and of one that does not.
-    pub results: [Words; 2],
-    /// Takes the place of [`Challenge::system`].
-    pub system: Words,
-    /// The event in which the fix is seen at work, if there is one.
+    /// All lines of the nodes whose program it changes.
+    pub program: &'static [Line],
+    /// The event in which it is seen at work, if there is one.
     pub event: Option<Pattern>,
-    /// What the fix costs, in words that are true of every run.
-    pub price: Words,
     /// For how long a replay goes on after the moment of the harm.
     pub settles_in: Micros,
+    pub class: Class,
 }
 
-/// Which system is played.
-#[derive(Copy, Clone, PartialEq, Eq, Debug)]
-pub enum System {
-    Flawed,
-    Repaired,
+/// How good a patch is. The tests establish this, since one replay cannot.
+pub enum Class {
+    /// The first round's trick still works, as the script `attack` shows.
+    Useless { attack: &'static str, why: Words },
+    /// It stops that trick, and falls to another. `id` names its round in the stored progress.
+    Hole { id: &'static str, round: &'static Round },
+    /// `system` takes the place of [`Round::system`], and `price` is true of every run.
+    Holds { known_as: Option<Words>, system: Words, price: Words },
 }
+
+/// What is played: a challenge's system, with or without a patch, under the rules of one of its rounds.
+#[derive(Copy, Clone, PartialEq)]
+pub struct System {
+    pub challenge: &'static Challenge,
+    pub round: &'static Round,
+    pub patch: Option<&'static Patch>,
+}
+
+impl System {
+    /// With this patch instead. A patch with a hole brings its own round.
+    pub fn with(self, patch: &'static Patch) -> Self {
+        let round = if let Class::Hole { round, .. } = patch.class { round } else { self.round };
+        Self { round, patch: Some(patch), ..self }
+    }
+
+    /// Its name in the stored progress. `None` if it is no round to be won.
+    pub fn id(self) -> Option<String> {
+        match self.patch.map(|patch| &patch.class) {
+            None => Some(self.challenge.id()),
+            Some(Class::Hole { id, .. }) => Some(format!("{}+{id}", self.challenge.id())),
+            Some(_) => None,
+        }
+    }
+
+    /// The fewest moves in which it has been broken.
+    pub fn moves(self, progress: &Progress) -> Option<usize> {
+        progress.moves(&self.id()?)
+    }
+
+    /// The number of its round, from one.
+    pub fn number(self) -> Option<usize> {
+        Some(self.challenge.rounds().position(|it| it == self)? + 1)
+    }
+}
+
+/// There is only one of each row.
+macro_rules! equal_by_address {
+    ($($row:ty),*) => {$(
+        impl PartialEq for $row {
+            fn eq(&self, other: &Self) -> bool {
+                core::ptr::eq(self, other)
+            }
+        }
+    )*};
+}
+equal_by_address!(Challenge, Round, Patch);

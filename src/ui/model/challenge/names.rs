@@ -6,6 +6,7 @@ use crate::session::Session;
 use kit::session::RunReader;
 
 /// The name and the kind of each drawn node that has no other of its kind beside it.
+#[derive(Default)]
 pub struct PlainNames {
     kinds: Vec<(String, &'static str)>,
     lang: Lang,

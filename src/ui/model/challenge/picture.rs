@@ -1,14 +1,14 @@
-//! What a challenge draws: some of the lesson's nodes, some of their facts, and in a race their steps.
+//! What a challenge draws: some of the lesson's nodes, some of their facts, and their lines of program.
 
 use super::names::PlainNames;
-use super::{System, Words, in_lang};
+use super::program::Program;
+use super::{Words, in_lang};
 use crate::i18n::Lang;
-use crate::scene::{Fact, Form, Piece, Scene, Spot, Tint, Zone};
+use crate::scene::{Fact, Form, Scene, Spot, Zone};
 use crate::session::{Outcome, Session};
 use crate::sim::{Micros, NodeId};
 use crate::ui::model::thing::Thing;
 use kit::board::Staging;
-use kit::session::RunReader;
 
 /// The heights that the kit gives a plate's head with its padding, and each of its rows.
 const HEAD_PX: f64 = 50.0;
@@ -50,21 +50,11 @@ pub struct PlateRows {
     has_role: bool,
     /// Whether it shows the answer to the client's latest request.
     has_answer: bool,
-    steps: &'static [Step],
-    /// Whether the repaired system takes the last two steps in the other order.
-    fix_swaps_steps: bool,
-}
-
-/// One of the things that a node does in turn.
-pub struct Step {
-    pub name: Words,
-    /// The lesson's name for it: see `kit::session::Picture::program_step`.
-    pub id: &'static str,
 }
 
 impl PlateRows {
     pub const fn of(nodes: &'static str, facts: &'static [&'static str]) -> Self {
-        Self { nodes, facts, label: None, has_role: false, has_answer: false, steps: &[], fix_swaps_steps: false }
+        Self { nodes, facts, label: None, has_role: false, has_answer: false }
     }
 
     pub const fn of_clients(nodes: &'static str) -> Self {
@@ -79,40 +69,8 @@ impl PlateRows {
         Self { has_role: true, ..self }
     }
 
-    pub const fn with_steps(self, steps: &'static [Step]) -> Self {
-        Self { steps, ..self }
-    }
-
-    pub const fn swapped_by_fix(self) -> Self {
-        Self { fix_swaps_steps: true, ..self }
-    }
-
     fn count(&self) -> usize {
-        self.facts.len() + self.steps.len() + usize::from(self.has_answer)
-    }
-
-    /// The steps in their order, and the index of the present one.
-    fn steps_of(&self, reader: RunReader, node: NodeId, system: System) -> (Vec<&Step>, Option<usize>) {
-        let mut steps = Vec::from_iter(self.steps);
-        if let (true, [.., first, second]) = (self.fix_swaps_steps && system == System::Repaired, &mut steps[..]) {
-            core::mem::swap(first, second);
-        }
-        let present = steps.iter().position(|step| reader.program_step(node) == Some(step.id));
-        (steps, present)
-    }
-
-    /// A row for each step, with those done and the present one marked.
-    fn step_rows(&self, reader: RunReader, node: NodeId, system: System, lang: Lang) -> Vec<Fact> {
-        let (steps, present) = self.steps_of(reader, node, system);
-        let row = |(index, step): (usize, &&Step)| {
-            let name = in_lang(step.name, lang);
-            match present {
-                Some(at) if index == at => Fact::new("step", "", vec![Piece::Chip(format!("▸ {name}"), Tint(5))]),
-                Some(at) if index < at => Fact::words("step", name, "✓"),
-                _ => Fact::new("step", name, Vec::new()),
-            }
-        };
-        steps.iter().enumerate().map(row).collect()
+        self.facts.len() + usize::from(self.has_answer)
     }
 }
 
@@ -146,25 +104,19 @@ impl Picture {
         self.plates.iter().find(|rows| name.starts_with(rows.nodes))
     }
 
-    /// The name and the present step of each node that is at one.
-    pub fn present_steps(&self, run: &dyn Session, system: System) -> Vec<(String, Words)> {
-        let present = |(id, name, _): (NodeId, String, bool)| {
-            let rows = self.plate_of(&name).filter(|rows| !rows.steps.is_empty())?;
-            let (steps, present) = rows.steps_of(RunReader::of(run)?, id, system);
-            Some((name, steps[present?].name))
-        };
-        run.nodes().into_iter().filter_map(present).collect()
+    fn row_count(&self, name: &str, program: &Program) -> usize {
+        self.plate_of(name).map_or(0, |rows| rows.count() + program.on_card(name).len())
     }
 
     /// The least height of a stage on which no plate loses a row.
-    pub fn height_px(&self) -> f64 {
-        let rows = |row: &&str| row.split(' ').filter_map(|name| self.plate_of(name)).map(PlateRows::count).max();
+    pub fn height_px(&self, program: &Program) -> f64 {
+        let rows = |row: &&str| row.split(' ').map(|name| self.row_count(name, program)).max();
         let plates: f64 = self.grid.iter().map(|row| HEAD_PX + ROW_PX * rows(row).unwrap_or(0) as f64).sum();
         plates + GAP_PX * (self.grid.len() - 1) as f64 + MARGINS_PX
     }
 
     /// Lost messages stay for `linger`.
-    pub fn draw(&self, run: &dyn Session, system: System, linger: Micros, lang: Lang) -> Drawing {
+    pub fn draw(&self, run: &dyn Session, program: &Program, linger: Micros, lang: Lang) -> Drawing {
         let mut staging = run.staging(linger, None, lang);
         let nodes = Vec::from_iter(staging.scene.nodes.iter().filter(|it| self.draws(&it.name)).map(|it| it.id));
         let Scene { nodes: all, links, .. } = &mut staging.scene;
@@ -172,7 +124,7 @@ impl Picture {
         links.retain(|link| self.has_links_in_rows || row(link.a) != row(link.b));
         keep_only(&mut staging, &nodes);
         for ((node, plate), id) in staging.scene.nodes.iter_mut().zip(&mut staging.plates).zip(&nodes) {
-            let (Some(rows), Some(reader)) = (self.plate_of(&node.name), RunReader::of(run)) else {
+            let Some(rows) = self.plate_of(&node.name) else {
                 plate.facts.clear();
                 node.glance.role.clear();
                 node.signs.clear();
@@ -185,13 +137,13 @@ impl Picture {
                 fact.label = in_lang(label, lang);
                 fact.value.truncate(1);
             }
-            plate.facts.splice(0..0, rows.step_rows(reader, *id, system, lang));
+            plate.facts.splice(0..0, program.rows(run, (*id, &node.name), lang));
             plate.facts.extend(rows.has_answer.then(|| self.answer_row(run, *id, lang)));
             if !rows.has_role {
                 node.glance.role.clear();
             }
         }
-        staging.zones = self.zones(&staging, lang);
+        staging.zones = self.zones(&staging, program, lang);
         let names = PlainNames::of(run, self, lang);
         for (node, plate) in staging.scene.nodes.iter_mut().zip(&mut staging.plates).filter(|it| names.has(&it.0.name))
         {
@@ -212,7 +164,7 @@ impl Picture {
         Fact::words("answer", "", answer)
     }
 
-    fn zones(&self, staging: &Staging, lang: Lang) -> Vec<Zone> {
+    fn zones(&self, staging: &Staging, program: &Program, lang: Lang) -> Vec<Zone> {
         let share = |index: usize, count: usize| if count > 1 { index as f64 / (count - 1) as f64 } else { 0.5 };
         let mut zones = Vec::new();
         for (row, line) in self.grid.iter().enumerate() {
@@ -220,7 +172,7 @@ impl Picture {
                 let nodes = staging.scene.nodes.iter().filter(|node| holds(place, &node.name)).map(|node| node.id);
                 let (x, y) = (share(column, line.split(' ').count()), share(row, self.grid.len()));
                 let width_px = if line.contains(' ') { self.width_px } else { self.width_px.max(LONE_WIDTH_PX) };
-                let rows = self.plate_of(place).map_or(0, PlateRows::count) as u8;
+                let rows = self.row_count(place, program) as u8;
                 let (zone, spot) = match self.crowd.filter(|_| place.ends_with('*')) {
                     Some(caption) => (
                         Zone::of(Form::Grid, nodes).captioned(in_lang(caption, lang)),

@@ -1,8 +1,15 @@
 //! Shows in real time a stretch of a run that has already been computed.
 
+use super::Round;
+use super::events::{self, Kind};
 use crate::session::Session;
 use crate::sim::Micros;
+use kit::session::Playable;
 use std::collections::VecDeque;
+
+/// In a whole run, how long the way to each event is shown, unless the run would then take longer than the limit.
+const EVENT_MS: f64 = 600.0;
+const RUN_MS_MAX: f64 = 7_000.0;
 
 /// A part of a playback, at a steady speed.
 #[derive(Copy, Clone)]
@@ -20,6 +27,19 @@ pub struct Playback {
 }
 
 impl Playback {
+    /// Shows a run from a time up to where it stands.
+    pub fn of_run(run: &dyn Session, from: Micros, round: &Round) -> Self {
+        let (end, mut shown) = (run.status(), run.fork().expect("a lesson's run can be copied"));
+        shown.seek_time(from);
+        let has_few_events = round.pace.step.is_none();
+        let events = events::since(run, shown.status().step, &round.picture).into_iter();
+        let mut stops = Vec::from_iter(events.filter(|it| has_few_events && it.kind != Kind::Sending).map(|it| it.at));
+        stops.push(end.now);
+        stops.dedup();
+        let real_ms = if has_few_events { EVENT_MS.min(RUN_MS_MAX / stops.len() as f64) } else { RUN_MS_MAX };
+        Self { run: shown, legs: stops.into_iter().map(|until| Leg { until, real_ms }).collect(), last_step: end.step }
+    }
+
     /// Plays a frame of this length. Returns false once the playback is over.
     pub fn frame(&mut self, frame_ms: f64) -> bool {
         let Some(leg) = self.legs.front_mut() else { return false };

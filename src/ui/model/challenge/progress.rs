@@ -1,6 +1,7 @@
 //! Which challenges are solved, and in how few moves.
 
-/// The stored text is `LESSON/TASK=MOVES` for each, with spaces between. Entries that this release does not know stay.
+/// The stored text is `LESSON/TASK=MOVES` for each, and `LESSON/TASK+PATCH=MOVES` for a later round, with spaces
+/// between. Entries that this release does not know stay.
 #[derive(Clone, PartialEq, Default, Debug)]
 pub struct Progress(pub String);
 

@@ -9,13 +9,14 @@ use crate::ui::browser::focus::{bring, come_to, find};
 use crate::ui::browser::settings::Prefs;
 use crate::ui::browser::site_url;
 use crate::ui::model::challenge::attempt::{Attempt, Refusal};
-use crate::ui::model::challenge::fix::Replay;
 use crate::ui::model::challenge::harm::Harm;
 use crate::ui::model::challenge::names::PlainNames;
 use crate::ui::model::challenge::picture::on_stage;
 use crate::ui::model::challenge::playback::Playback;
+use crate::ui::model::challenge::program::Program;
+use crate::ui::model::challenge::replay::Replay;
 use crate::ui::model::challenge::tools::Offer;
-use crate::ui::model::challenge::{Challenge, System};
+use crate::ui::model::challenge::{Challenge, Patch, System};
 use crate::ui::model::route::challenge_hash;
 use crate::ui::site::challenge_progress::{progress, record};
 use crate::ui::stage::{Painter, Pick};
@@ -46,6 +47,7 @@ impl PartialEq for Props {
     }
 }
 
+#[derive(Clone)]
 pub enum Msg {
     /// A frame, at this time in milliseconds.
     Frame(f64),
@@ -61,9 +63,10 @@ pub enum Msg {
     Undo,
     Hint,
     Begin(System),
-    ReplayOnFix,
-    /// From the replay on the fix back to the ending.
-    LeaveReplay,
+    ListPatches,
+    Replay(&'static Patch),
+    /// Back to the attempt.
+    Back,
 }
 
 #[derive(Copy, Clone, PartialEq)]
@@ -74,9 +77,18 @@ pub enum Warning {
     NothingHappens,
 }
 
+/// What the page is about.
+pub enum View {
+    Attempt,
+    Patches,
+    Replay(Replay),
+}
+
 pub struct Controller {
     pub attempt: Attempt,
-    pub replay: Option<Replay>,
+    pub view: View,
+    /// The patches on which an attack has been replayed.
+    pub tried: Vec<&'static Patch>,
     /// While it plays, the stage shows its run, and the text waits for its end.
     pub playback: Option<Playback>,
     /// The targets that are listed in the place of the tools.
@@ -109,13 +121,14 @@ impl Component for Controller {
         let (&Props { challenge, opening, .. }, scope) = (ctx.props(), ctx.link().clone());
         let shared = ctx.props().link.as_ref().map(|link| Attempt::of_link(challenge, link, opening));
         let warning = shared.as_ref().and_then(|it| it.as_ref().err()).map(|refusal| Warning::Link(*refusal));
-        let attempt = shared.and_then(Result::ok).unwrap_or_else(|| Attempt::new(challenge, System::Flawed, opening));
+        let attempt = shared.and_then(Result::ok).unwrap_or_else(|| Attempt::new(challenge.unpatched(), opening));
         let mut page = Self {
-            is_own: !attempt.is_solved() || progress().moves(&challenge.id()).is_some(),
-            names: PlainNames::of(attempt.run(), &challenge.picture, ctx.props().prefs.lang()),
+            is_own: !attempt.is_solved() || attempt.system.id().is_none_or(|id| progress().moves(&id).is_some()),
+            names: PlainNames::default(),
             harm: Harm::default(),
             attempt,
-            replay: None,
+            view: View::Attempt,
+            tried: Vec::new(),
             playback: None,
             choices: Vec::new(),
             chosen_tool: String::new(),
@@ -138,7 +151,6 @@ impl Component for Controller {
 
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
         self.choices.clear();
-        self.names = PlainNames::of(self.attempt.run(), &self.attempt.challenge.picture, ctx.props().prefs.lang());
         self.draw(ctx.props().prefs.lang());
         true
     }
@@ -174,11 +186,17 @@ impl Component for Controller {
     }
 }
 
+/// Records a round that has been won.
+fn store(attempt: &Attempt) -> Option<Warning> {
+    let id = attempt.system.id().filter(|_| attempt.is_solved())?;
+    (!record(&id, attempt.move_count())).then_some(Warning::NotStored)
+}
+
 impl Controller {
     fn press(&mut self, msg: Msg, opening: &Opening, lang: Lang) {
         let was_choosing = !core::mem::take(&mut self.choices).is_empty();
         self.warning = None;
-        let turns_page = matches!(msg, Msg::Begin(_) | Msg::ReplayOnFix | Msg::LeaveReplay);
+        let turns_page = matches!(msg, Msg::Begin(_) | Msg::ListPatches | Msg::Replay(_) | Msg::Back);
         self.focus = turns_page.then_some(HEADING).or(was_choosing.then_some(FORWARD));
         match msg {
             Msg::Frame(_) | Msg::EarlyPress | Msg::Cancel => {}
@@ -199,24 +217,28 @@ impl Controller {
             }
             Msg::Undo => {
                 self.attempt.undo();
-                self.after_jump();
+                self.jump_to(View::Attempt);
             }
             Msg::Hint => {
                 self.hint_count += 1;
                 self.focus = Some(".challenge__hint:last-of-type");
             }
             Msg::Begin(system) => {
-                (self.attempt, self.is_own) = (Attempt::new(self.attempt.challenge, system, opening), true);
-                self.after_jump();
-            }
-            Msg::ReplayOnFix => {
-                if let Some((replay, playback)) = Replay::of(&self.attempt, opening) {
-                    self.after_jump();
-                    self.replay = Some(replay);
-                    self.start(playback);
+                if system != self.attempt.system {
+                    self.hint_count = 0;
                 }
+                (self.attempt, self.is_own) = (Attempt::new(system, opening), true);
+                self.jump_to(View::Attempt);
             }
-            Msg::LeaveReplay => self.after_jump(),
+            Msg::ListPatches => self.jump_to(View::Patches),
+            Msg::Replay(patch) => {
+                let (replay, playback) = Replay::of(&self.attempt, patch, opening);
+                self.warning = replay.won_round(opening).and_then(|won| store(&won));
+                self.tried.push(patch);
+                self.jump_to(View::Replay(replay));
+                self.start(playback);
+            }
+            Msg::Back => self.jump_to(View::Attempt),
         }
     }
 
@@ -255,10 +277,7 @@ impl Controller {
 
     fn play_on(&mut self, playback: Option<Playback>) {
         let Some(playback) = playback else { return self.warning = Some(Warning::NothingHappens) };
-        if self.attempt.is_solved() && self.attempt.system == System::Flawed {
-            let is_stored = record(&self.attempt.challenge.id(), self.attempt.move_count());
-            self.warning = (!is_stored).then_some(Warning::NotStored);
-        }
+        self.warning = store(&self.attempt);
         self.keep_address();
         self.start(playback);
     }
@@ -276,9 +295,9 @@ impl Controller {
         }
     }
 
-    /// After the stage has gone to another moment or run, whose messages may have the ids of the old ones.
-    fn after_jump(&mut self) {
-        (self.replay, self.painter, self.staging) = (None, Painter::default(), Rc::default());
+    /// Takes the stage to another moment or run, whose messages may have the ids of the old ones.
+    fn jump_to(&mut self, view: View) {
+        (self.view, self.painter, self.staging) = (view, Painter::default(), Rc::default());
         self.keep_address();
     }
 
@@ -297,28 +316,38 @@ impl Controller {
         true
     }
 
+    pub fn replay(&self) -> Option<&Replay> {
+        if let View::Replay(replay) = &self.view { Some(replay) } else { None }
+    }
+
     /// The run that the stage shows.
     pub fn shown(&self) -> &dyn Session {
         let playing = self.playback.as_ref().map(|playback| &*playback.run);
-        playing.or(self.replay.as_ref().map(|replay| &*replay.run)).unwrap_or(self.attempt.run())
+        playing.or(self.replay().map(|replay| &*replay.run)).unwrap_or(self.attempt.run())
+    }
+
+    /// The system of that run.
+    pub fn system(&self) -> System {
+        self.replay().map_or(self.attempt.system, |replay| replay.system)
     }
 
     fn draw(&mut self, lang: Lang) {
-        let system = if self.replay.is_some() { System::Repaired } else { self.attempt.system };
-        let drawing = self.attempt.challenge.picture.draw(self.shown(), system, LINGER, lang);
-        self.harm = Harm::of(self.attempt.challenge, self.shown(), lang);
+        let (system, picture) = (self.system(), &self.system().round.picture);
+        let drawing = picture.draw(self.shown(), &Program::of(system), LINGER, lang);
+        self.names = PlainNames::of(self.shown(), picture, lang);
+        self.harm = Harm::of(system.round, self.shown(), lang);
         self.painter.set_now(self.shown().status().now);
         (self.staging, self.nodes) = (Rc::new(drawing.staging), drawing.nodes);
     }
 
     /// The attempt's link. `None` if it is too long, or nothing has been done.
     pub fn link(&self) -> Option<String> {
-        let is_begun = self.attempt.can_undo() || self.attempt.system == System::Repaired;
+        let is_begun = self.attempt.can_undo() || self.attempt.system.patch.is_some();
         self.attempt.run().link().ok().filter(|_| is_begun)
     }
 
     /// A reload goes on with the same run.
     fn keep_address(&self) {
-        site_url::replace(&challenge_hash(&self.attempt.challenge.id(), self.link().as_deref()));
+        site_url::replace(&challenge_hash(&self.attempt.system.challenge.id(), self.link().as_deref()));
     }
 }

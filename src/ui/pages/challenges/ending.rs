@@ -1,4 +1,4 @@
-//! What a solved challenge says: the flaw and the fix, and then what the same moves do to the repaired system.
+//! What a won round says: the flaw, and where to go from there.
 
 use super::controller::{Controller, Msg};
 use super::overview::{afterwards, move_count};
@@ -6,134 +6,119 @@ use super::view::button;
 use crate::i18n::{Lang, say};
 use crate::lessons::{FAMOUS, MORE_FAMOUS};
 use crate::ui::browser::site_url;
-use crate::ui::model::challenge::fix::Replay;
-use crate::ui::model::challenge::{System, in_lang, list};
+use crate::ui::model::challenge::{in_lang, list};
 use crate::ui::model::route::{CHALLENGES, LessonRoute, challenge_hash};
+use crate::ui::site::challenge_progress::progress;
 use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::live_region::Live;
 use yew::prelude::*;
 
+pub const PRIMARY: &str = "btn btn--primary";
+
 /// Announces how it ended, after the last event. The heading gets the focus too, but Orca often misses that, since
 /// the focused button is removed at the same time.
-fn announcement(text: String) -> Html {
+pub fn announcement(text: String) -> Html {
     html! { <Live {text} waits=true /> }
+}
+
+/// A button that sends a message.
+pub fn action(role: &'static str, class: &'static str, label: &str, msg: Msg, ctx: &Context<Controller>) -> Html {
+    button(role, class, label.into(), Some(ctx.link().callback(move |_| msg.clone())))
+}
+
+/// The buttons of an ending.
+pub fn button_row(first: Html, second: Html) -> Html {
+    html! { <div class="challenge__clock">{ first }{ second }</div> }
 }
 
 impl Controller {
     /// The text and the buttons.
     pub fn ending(&self, ctx: &Context<Self>) -> (Html, Html) {
-        let (lang, scope) = (ctx.props().prefs.lang(), ctx.link());
-        let action = |role, class, label: &str, msg: fn() -> Msg| {
-            button(role, class, label.into(), Some(scope.callback(move |_| msg())))
-        };
-        let attack = || {
-            action("attack", "btn", lang.pick("Try to break it", "试着弄坏它"), || Msg::Begin(System::Repaired))
-        };
-        let (text, first, is_next_primary) = match &self.replay {
-            Some(_) if self.playback.is_some() => {
-                let text = html! { <h1 tabindex="-1">{ lang.pick("Your moves, on the fix…", "在修复后的系统上重放你的操作…") }</h1> };
-                return (
-                    text,
-                    html! { <div class="challenge__clock">{ action("skip", "btn", lang.pick("Skip to the end", "跳到结尾"), || Msg::Cancel) }</div> },
-                );
+        let (lang, system) = (ctx.props().prefs.lang(), self.attempt.system);
+        let (challenge, is_beyond_repair) = (system.challenge, system.challenge.is_beyond_repair(&progress()));
+        let skip = || self.onward("btn", lang.pick("Skip", "跳过"), lang);
+        let next = || self.onward(PRIMARY, lang.pick("Next challenge", "下一个挑战"), lang);
+        let buttons = match challenge.patches {
+            _ if system.id().is_none() => {
+                button_row(action("attack", "btn", lang.pick("Once more", "再来一次"), Msg::Begin(system), ctx), next())
             }
-            Some(replay) => (self.verdict_on_fix(replay, ctx), attack(), true),
-            None if self.attempt.system == System::Repaired => (self.fix_broken(lang), attack(), true),
-            None if !self.is_own => {
-                let own = action("own", "btn btn--primary", lang.pick("Try it yourself", "自己试试"), || {
-                    Msg::Begin(System::Flawed)
-                });
-                (self.explanation(ctx), own, false)
-            }
-            None if self.attempt.challenge.fix.is_some() => {
+            _ if !self.is_own => button_row(
+                skip(),
+                action("own", PRIMARY, lang.pick("Try it yourself", "自己试试"), Msg::Begin(system), ctx),
+            ),
+            [] => button_row(Html::default(), next()),
+            [fix] => {
                 let label = lang.pick("Try my moves on the fix", "在修复后的系统上重放");
-                (self.explanation(ctx), action("replay", "btn btn--primary", label, || Msg::ReplayOnFix), false)
+                button_row(skip(), action("replay", PRIMARY, label, Msg::Replay(fix), ctx))
             }
-            None => (self.explanation(ctx), Html::default(), true),
+            _ if is_beyond_repair => {
+                button_row(action("repair", "btn", lang.pick("The patches", "各个补丁"), Msg::ListPatches, ctx), next())
+            }
+            _ => button_row(
+                skip(),
+                action("repair", PRIMARY, lang.pick("Now repair it", "现在来修复"), Msg::ListPatches, ctx),
+            ),
         };
-        let next = list::all().nth(list::number(self.attempt.challenge));
-        let label = match next {
-            Some(_) if is_next_primary => lang.pick("Next challenge", "下一个挑战"),
-            Some(_) => lang.pick("Next", "下一个"),
-            None => lang.pick("All challenges", "全部挑战"),
+        let text = html! {
+            <>
+                { self.score(ctx) }
+                if system.id().is_some() {
+                    <p>{ self.plain(system.round.flaw, lang) }</p>
+                    if !challenge.offers_choice() || is_beyond_repair { { self.remedy(lang) } }
+                } else {
+                    <p>{ lang.pick("This fix has limits, which the lesson explains.", "这个修复办法有它的局限，这一课里有讲解。") }</p>
+                }
+                if list::all().last() == Some(challenge) { { afterwards(lang) } }
+                { self.links(lang) }
+            </>
         };
-        let href = next.map_or_else(|| CHALLENGES.to_owned(), |next| challenge_hash(&next.id(), None));
-        let buttons = html! {
-            <div class="challenge__clock">
-                { first }
-                <a class={classes!("btn", is_next_primary.then_some("btn--primary"))} data-role="next" {href}>{ label }{ icon(Sign::Onward) }</a>
-            </div>
-        };
-        (html! { <>{ text }if next.is_none() { { afterwards(lang) } }{ self.links(lang) }</> }, buttons)
+        (text, buttons)
     }
 
-    fn explanation(&self, ctx: &Context<Self>) -> Html {
-        let (lang, challenge) = (ctx.props().prefs.lang(), self.attempt.challenge);
-        let (heading, question) = match (self.is_own, &challenge.fix) {
-            (true, Some(_)) => (lang.pick("You broke it", "你把它弄坏了"), lang.pick("The fix. ", "修复办法：")),
-            (false, Some(_)) => (lang.pick("Solved", "已完成"), lang.pick("The fix. ", "修复办法：")),
-            (_, None) => (lang.pick("Solved", "已完成"), lang.pick("Is there a fix? ", "能修复吗？")),
+    /// The link to what follows this challenge.
+    pub fn onward(&self, class: &'static str, label: &'static str, lang: Lang) -> Html {
+        let (href, label) = match list::all().nth(list::number(self.attempt.system.challenge)) {
+            Some(next) => (challenge_hash(&next.id(), None), label),
+            None => (CHALLENGES.to_owned(), lang.pick("All challenges", "全部挑战")),
         };
-        let (goal, moves) = (in_lang(challenge.goal, lang), move_count(self.attempt.move_count(), lang));
-        let best = challenge.best_moves;
-        let score =
-            say!(lang, "{goal}, in {moves}. The best known is {best}.", "{goal}，用了 {moves}。已知最少 {best} 次。");
+        html! { <a {class} data-role="next" {href}>{ label }if class == PRIMARY { { icon(Sign::Onward) } }</a> }
+    }
+
+    fn score(&self, ctx: &Context<Self>) -> Html {
+        let (lang, system) = (ctx.props().prefs.lang(), self.attempt.system);
+        let heading = match system.patch {
+            _ if !self.is_own || system.challenge.patches.is_empty() => lang.pick("Solved", "已完成"),
+            None => lang.pick("You broke it", "你把它弄坏了"),
+            Some(_) => lang.pick("You broke the patch too", "你连补丁也弄坏了"),
+        };
+        let (goal, moves) = (in_lang(system.round.goal, lang), move_count(self.attempt.move_count(), lang));
+        let mut score = say!(lang, "{goal}, in {moves}.", "{goal}，用了 {moves}。");
+        if system.id().is_some() {
+            score += &say!(lang, " The best known is {}.", "已知最少 {} 次。", system.round.best_moves);
+        }
         html! {
             <>
                 <h1 tabindex="-1" class="challenge__won">{ icon(Sign::Holds) }{ heading }</h1>
                 <p class="challenge__score">{ &score }</p>
                 { announcement(say!(lang, "Solved: {score}", "已完成：{score}")) }
                 { self.warning(ctx) }
-                <p>{ self.plain(challenge.flaw, lang) }</p>
-                <p><b>{ question }</b>{ self.plain(challenge.remedy, lang) }</p>
             </>
         }
     }
 
-    fn verdict_on_fix(&self, replay: &Replay, ctx: &Context<Self>) -> Html {
-        let (lang, fix) = (ctx.props().prefs.lang(), replay.fix);
-        let side = |name, is_broken: bool| {
-            let result = in_lang(fix.results[usize::from(!is_broken)], lang);
-            html! { <p data-good={(!is_broken).to_string()}>{ in_lang(name, lang) }{ " " }<strong>{ result }</strong></p> }
+    pub fn remedy(&self, lang: Lang) -> Html {
+        let challenge = self.attempt.system.challenge;
+        let question = match challenge.fix() {
+            Some(_) => lang.pick("The fix. ", "修复办法："),
+            None => lang.pick("Is there a fix? ", "能修复吗？"),
         };
-        let account = self.names.apply(&replay.sentences(lang).join(lang.pick(" ", "")));
-        let (name, result) = (in_lang(fix.names[1], lang), in_lang(fix.results[usize::from(!replay.is_broken)], lang));
-        html! {
-            <>
-                <h1 tabindex="-1">
-                    { if replay.is_broken { lang.pick("Your moves beat the fix too", "修复也挡不住你的操作") } else { lang.pick("The fix held", "修复挡住了") } }
-                </h1>
-                <div class="challenge__sides">{ side(fix.names[0], true) }{ side(fix.names[1], replay.is_broken) }</div>
-                <p>
-                    { &account }{ " " }
-                    if !replay.is_broken { <b>{ lang.pick("The price. ", "代价：") }</b>{ in_lang(fix.price, lang) }{ " " } }
-                    { announcement(say!(lang, "{name}: {result}. {account}", "{name}：{result}。{account}")) }
-                    { button("back", "btn btn--link", lang.pick("Back to the flaw", "回看缺陷").into(), Some(ctx.link().callback(|_| Msg::LeaveReplay))) }
-                </p>
-            </>
-        }
-    }
-
-    fn fix_broken(&self, lang: Lang) -> Html {
-        let (goal, moves) = (in_lang(self.attempt.challenge.goal, lang), move_count(self.attempt.move_count(), lang));
-        let score = say!(
-            lang,
-            "{goal}, in {moves}. This fix has limits, which the lesson explains.",
-            "{goal}，用了 {moves}。这个修复办法有它的局限，这一课里有讲解。"
-        );
-        html! {
-            <>
-                <h1 tabindex="-1" class="challenge__won">{ icon(Sign::Holds) }{ lang.pick("You beat the fix too", "你连修复后的系统也弄坏了") }</h1>
-                <p>{ &score }</p>
-                { announcement(score.clone()) }
-            </>
-        }
+        html! { <p><b>{ question }</b>{ self.plain(challenge.remedy, lang) }</p> }
     }
 
     /// The link to a real incident with this flaw.
     fn incident(&self, lang: Lang) -> Option<Html> {
-        let (run, challenge) = (self.attempt.run(), self.attempt.challenge);
+        let (run, challenge) = (self.attempt.run(), self.attempt.system.challenge);
         let variant = format!("variant.{}", run.params().broken_variant(run.param_specs())?.name);
         let incident =
             FAMOUS.iter().chain(MORE_FAMOUS).find(|it| it.lesson == challenge.lesson && it.show == variant)?;
@@ -144,17 +129,17 @@ impl Controller {
         Some(html! { <li><a href={incident.source.1} target="_blank" rel="noopener">{ words }</a></li> })
     }
 
-    fn links(&self, lang: Lang) -> Html {
-        let (challenge, title) = (self.attempt.challenge, self.attempt.run().about().title.get(lang));
+    pub fn links(&self, lang: Lang) -> Html {
+        let (challenge, title) = (self.attempt.system.challenge, self.attempt.run().about().title.get(lang));
         let lesson = LessonRoute::start(challenge.lesson);
-        let link = self.link().filter(|_| self.replay.is_none());
+        let link = self.link().filter(|_| self.replay().is_none());
         html! {
             <ul class="challenge__links">
                 <li><a href={lesson.hash()}>{ say!(lang, "The lesson: {title}", "这一课：{title}") }</a></li>
                 if let Some(link) = link {
                     <li><CopyButton label={lang.pick("Share this run", "分享这次运行")} text={site_url::site() + &challenge_hash(&challenge.id(), Some(&link))} {lang} /></li>
                 }
-                { self.incident(lang) }
+                { self.incident(lang).filter(|_| self.replay().is_none()) }
             </ul>
         }
     }

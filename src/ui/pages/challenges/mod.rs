@@ -3,6 +3,7 @@
 mod controller;
 mod ending;
 mod overview;
+mod patches;
 mod view;
 
 use crate::i18n::say;

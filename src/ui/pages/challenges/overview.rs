@@ -13,11 +13,11 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
     let progress = progress();
     let (count, next) = (list::all().count(), list::unsolved(&progress));
     let solved = list::all().filter(|it| progress.moves(&it.id()).is_some()).count();
-    let group = |(title, challenges): &(_, &'static [Challenge])| {
+    let group = |(title, challenges): &(_, &[&'static Challenge])| {
         html! {
             <section>
                 <h2>{ in_lang(*title, lang) }</h2>
-                <ol>{ for challenges.iter().map(|it| row(it, &progress, next.is_some_and(|next| next == it), lang)) }</ol>
+                <ol>{ for challenges.iter().map(|it| row(it, &progress, next.is_some_and(|next| next == *it), lang)) }</ol>
             </section>
         }
     };
@@ -58,7 +58,7 @@ fn row(challenge: &'static Challenge, progress: &Progress, is_next: bool, lang: 
                 if let Some(moves) = moves {
                     <small>
                         <span class="unseen">{ lang.pick("solved in ", "已完成：") }</span>{ move_count(moves, lang) }
-                        if moves <= challenge.best_moves {
+                        if moves <= challenge.first.best_moves {
                             <span role="img" aria-label={lang.pick(", the best known", "，已知最少")}>{ " ★" }</span>
                         }
                     </small>

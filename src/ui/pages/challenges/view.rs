@@ -1,6 +1,7 @@
 //! A challenge while it is played: the bar, the stage, the goal and the tools.
 
-use super::controller::{Controller, Msg, Warning};
+use super::controller::{Controller, Msg, View, Warning};
+use super::patches::listing;
 use crate::i18n::{Lang, say};
 use crate::scene::{Point, decimal};
 use crate::session::short;
@@ -9,8 +10,9 @@ use crate::ui::browser::settings::Prefs;
 use crate::ui::model::challenge::attempt::{HORIZON, Refusal};
 use crate::ui::model::challenge::harm::Figure;
 use crate::ui::model::challenge::picture::on_stage;
+use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::terms;
-use crate::ui::model::challenge::{System, Words, in_lang, list};
+use crate::ui::model::challenge::{Class, Words, in_lang, list};
 use crate::ui::model::route::{CHALLENGES, LessonRoute};
 use crate::ui::site::bar::{language_button, theme_button};
 use crate::ui::stage::terms::Named;
@@ -36,8 +38,13 @@ pub fn button(role: &'static str, class: &'static str, face: Html, on: Option<Ca
 impl Controller {
     pub fn page(&self, ctx: &Context<Self>) -> Html {
         let (prefs, status) = (&ctx.props().prefs, self.shown().status());
-        let is_over = self.replay.is_some() || self.attempt.is_solved() && self.playback.is_none();
-        let (text, buttons) = if is_over { self.ending(ctx) } else { (self.text(ctx), self.buttons(ctx)) };
+        let is_over = !matches!(self.view, View::Attempt) || self.attempt.is_solved() && self.playback.is_none();
+        let (screen, (text, buttons)) = match &self.view {
+            View::Patches => ("patches", self.patch_list(ctx)),
+            View::Replay(replay) => ("replay", self.verdict(replay, ctx)),
+            View::Attempt if is_over => ("ending", self.ending(ctx)),
+            View::Attempt => ("play", (self.text(ctx), self.buttons(ctx))),
+        };
         let has_choices = !self.choices.is_empty();
         let onkeydown = ctx
             .link()
@@ -49,15 +56,15 @@ impl Controller {
         });
         let (news, is_stuck) =
             (self.names.apply(&self.news(prefs.lang())), self.warning == Some(Warning::NothingHappens));
-        let style = format!("--stage:{}px", self.attempt.challenge.picture.height_px());
+        let style = format!("--stage:{}px", self.system().round.picture.height_px(&Program::of(self.system())));
         html! {
             <>
                 { self.bar(ctx, prefs) }
                 <main class={classes!("challenge", is_over.then_some("challenge--over"))} ~style={style} {onkeydown}
-                    data-role="run" data-step={status.step.to_string()} data-now-us={status.now.0.to_string()}
+                    data-role="run" data-screen={screen} data-step={status.step.to_string()} data-now-us={status.now.0.to_string()}
                     data-playing={self.playback.is_some().to_string()}>
-                    <div class="challenge__text" tabindex="-1">{ text }</div>
-                    <div class="challenge__buttons" key={is_over.to_string()} data-odd={self.is_odd_wait.then_some("")} {onpointerdown}>{ buttons }</div>
+                    <div class="challenge__text" key={format!("text-{screen}")} tabindex="-1">{ text }</div>
+                    <div class="challenge__buttons" key={screen} data-odd={self.is_odd_wait.then_some("")} {onpointerdown}>{ buttons }</div>
                     { self.stage(ctx) }
                     { self.harm_line(prefs.lang()) }
                     <div class="challenge__news">
@@ -71,20 +78,22 @@ impl Controller {
     }
 
     fn bar(&self, ctx: &Context<Self>, prefs: &Prefs) -> Html {
-        let (lang, challenge, system) = (prefs.lang(), self.attempt.challenge, self.attempt.system);
+        let (lang, challenge, system) = (prefs.lang(), self.attempt.system.challenge, self.attempt.system);
         html! {
             <header class="bar challenge__bar">
                 <nav class="bar__nav" aria-label={prefs.strings().bar}>
                     <a class="btn btn--quiet" href={CHALLENGES}>{ icon(Sign::Backward) }<b>{ prefs.strings().bar_challenges }</b></a>
-                    <span>{ say!(lang, "{} of {}", "{}/{}", list::number(challenge), list::all().count()) }</span>
+                    <span>{ say!(lang, "{} of {}", "{}/{}", list::number(challenge), list::all().count()) }
+                        if let Some(round) = system.number().filter(|round| *round > 1) { { say!(lang, " · round {round}", " · 第 {round} 回合") } }
+                    </span>
                 </nav>
                 <Dropdown role="menu" class="btn btn--quiet btn--icon" face={icon(Sign::Pending)} label={lang.pick("Menu", "菜单")}>
                     <button type="button" class="btn btn--quiet" data-role="start-again" onclick={ctx.link().callback(move |_| Msg::Begin(system))}>
                         { icon(Sign::Restart) }<span>{ lang.pick("Start again", "重新开始") }</span>
                     </button>
-                    if system == System::Repaired {
-                        <button type="button" class="btn btn--quiet" onclick={ctx.link().callback(|_| Msg::Begin(System::Flawed))}>
-                            { icon(Sign::Fault) }<span>{ lang.pick("Play without the fix", "回到修复前的系统") }</span>
+                    if system.patch.is_some() {
+                        <button type="button" class="btn btn--quiet" onclick={ctx.link().callback(move |_| Msg::Begin(challenge.unpatched()))}>
+                            { icon(Sign::Fault) }<span>{ lang.pick("Play without the patch", "回到没打补丁的系统") }</span>
                         </button>
                     }
                     { language_button(prefs, "language") }
@@ -116,9 +125,9 @@ impl Controller {
         }
     }
 
-    /// Promise beside fact. It is red once they have parted, and green once the fix has kept them together.
+    /// Promise beside fact. It is red once they have parted, and green once a patch has kept them together.
     fn harm_line(&self, lang: Lang) -> Html {
-        let has_held = self.replay.as_ref().is_some_and(|replay| !replay.is_broken) && self.playback.is_none();
+        let has_held = self.replay().is_some_and(|replay| replay.broken_by.is_none()) && self.playback.is_none();
         let state = if self.harm.has_parted() { Some("parted") } else { has_held.then_some("held") };
         let figure = |(label, value): &Figure| html! { <span>{ label }{ " " }<b>{ value }</b></span> };
         html! {
@@ -132,8 +141,8 @@ impl Controller {
 
     /// What the last press has brought. Where a press is a span of time, it begins with the clock.
     fn news(&self, lang: Lang) -> String {
-        if let Some(replay) = &self.replay {
-            return say!(lang, "The repaired system: {}", "修复后的系统：{}", in_lang(replay.fix.names[1], lang));
+        if let Some(replay) = self.replay() {
+            return say!(lang, "The patch: {}", "补丁：{}", in_lang(replay.patch.name, lang));
         }
         if self.playback.is_some() {
             return String::new();
@@ -152,22 +161,18 @@ impl Controller {
             return standstill();
         }
         let elapsed_s = decimal(self.attempt.elapsed().0 as f64 / 1e6, 1);
-        let clock = self
-            .attempt
-            .challenge
-            .pace
-            .step
-            .map(|_| say!(lang, "Time passed: {elapsed_s} s.", "已过去 {elapsed_s} s。"));
+        let clock =
+            self.attempt.round().pace.step.map(|_| say!(lang, "Time passed: {elapsed_s} s.", "已过去 {elapsed_s} s。"));
         let news = Vec::from_iter(clock.into_iter().chain(self.attempt.news(NEWS_MAX, lang))).join(lang.pick(" ", ""));
         if news.is_empty() && !self.attempt.is_solved() { standstill() } else { news }
     }
 
     /// What a technical term of the caption means.
     fn definition(&self, news: &str, lang: Lang) -> Option<Html> {
-        let verdict = self.replay.iter().flat_map(|replay| replay.sentences(lang));
+        let verdict = self.replay().into_iter().flat_map(|replay| replay.sentences(lang));
         let sentences = Vec::from_iter(verdict.chain([news.to_owned()])).join(" ");
-        let term =
-            terms::first_in(self.attempt.challenge.terms, &sentences, lang).filter(|_| self.playback.is_none())?;
+        let term = terms::first_in(self.attempt.system.challenge.terms, &sentences, lang)
+            .filter(|_| self.playback.is_none())?;
         Some(html! { <dl><dt>{ in_lang(term.word, lang) }</dt><dd>{ self.plain(term.meaning, lang) }</dd></dl> })
     }
 
@@ -177,26 +182,32 @@ impl Controller {
     }
 
     fn text(&self, ctx: &Context<Self>) -> Html {
-        let (lang, challenge) = (ctx.props().prefs.lang(), self.attempt.challenge);
-        let fix = challenge.fix.as_ref().filter(|_| self.attempt.system == System::Repaired);
-        let hints = challenge.hints.iter().take(self.hint_count).filter(|_| fix.is_none());
+        let (lang, system, round) = (ctx.props().prefs.lang(), self.attempt.system, self.attempt.round());
+        let (premise, is_fix) = match system.patch.map(|patch| &patch.class) {
+            Some(Class::Holds { system, .. }) => (*system, true),
+            _ => (round.system, false),
+        };
+        let hints = round.hints.iter().take(self.hint_count);
         let near_miss = self.attempt.near_miss().filter(|_| self.playback.is_none());
         let hint_label = [lang.pick("Hint", "提示"), lang.pick("What to do", "怎么做")].get(self.hint_count).copied();
         html! {
             <>
                 <h1 tabindex="-1">
-                    if let Some(fix) = fix { { say!(lang, "{}: try to break it", "{}：试着弄坏它", in_lang(fix.names[1], lang)) } }
-                    else { { in_lang(challenge.title, lang) } }
+                    if let Some(patch) = system.patch { { say!(lang, "Break “{}”", "弄坏“{}”", in_lang(patch.name, lang)) } }
+                    else { { in_lang(system.challenge.title, lang) } }
                 </h1>
-                <p>{ self.plain(fix.map_or(challenge.system, |fix| fix.system), lang) }</p>
+                <p>{ self.plain(premise, lang) }</p>
+                { listing(&Program::of(system).in_text(), lang) }
                 <div class="challenge__remarks">
                     { self.warning(ctx) }
                     <>{ for hints.map(|hint| html! { <p class="challenge__hint" tabindex="-1">{ self.plain(*hint, lang) }</p> }) }</>
                     if let Some(why) = near_miss { <div class="challenge__miss" role="alert">{ self.plain(why, lang) }</div> }
                 </div>
                 <div class="challenge__goal" data-role="goal">
-                    <p><b>{ lang.pick("Goal: ", "目标：") }</b>{ in_lang(challenge.goal, lang) }</p>
-                    if let Some(label) = hint_label.filter(|_| fix.is_none()) {
+                    <p><b>{ lang.pick("Goal: ", "目标：") }</b>{ in_lang(round.goal, lang) }</p>
+                    if is_fix {
+                        { self.onward("btn btn--link", lang.pick("Next challenge", "下一个挑战"), lang) }
+                    } else if let Some(label) = hint_label {
                         { button("hint", "btn btn--link", label.into(), Some(ctx.link().callback(|_| Msg::Hint))) }
                     }
                 </div>
@@ -226,7 +237,7 @@ impl Controller {
     }
 
     fn buttons(&self, ctx: &Context<Self>) -> Html {
-        let (lang, scope, pace) = (ctx.props().prefs.lang(), ctx.link(), self.attempt.challenge.pace);
+        let (lang, scope, pace) = (ctx.props().prefs.lang(), ctx.link(), self.attempt.round().pace);
         if !self.choices.is_empty() {
             let targets = self.choices.iter().cloned().map(|offer| {
                 button(

@@ -1,23 +1,31 @@
 //! Challenges on counters, databases, load balancers and retries.
 
 use super::harms;
+use super::payment::CRASH_SERVICE;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
+use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
 use kit::session::Returned;
 
 const SERVERS: &str = "S1 S2 S3 S4 S5 S6";
 const MAKE_HEALTHY: (&str, &str) = ("Make {0} healthy", "让 {0} 恢复正常");
 
-pub static CHALLENGES: [Challenge; 4] = [
-    Challenge {
-        lesson: "counters",
+pub static LWW: Challenge = Challenge {
+    lesson: "counters",
+    settings: "nodes=2 kind=g",
+    start: "0s latency all fixed 40ms\n10ms request C1 add 5\n1500ms end",
+    title: ("Lose an addition", "弄丢一次加法"),
+    program: &[],
+    terms: &[Term::new(
+        ("gossip", "Gossip"),
+        ("the message in which a replica tells its total", "副本用来告知自己总数的消息"),
+    )],
+    first: Round {
         task: "lww",
-        settings: "nodes=2 kind=g",
-        start: "0s latency all fixed 40ms\n10ms request C1 add 5\n1500ms end",
+        settings: "",
         picture: Picture::new(
             &["C1 C2", "R1 R2"],
             130.0,
@@ -30,15 +38,10 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         pace: Pace::stopping_at(&[Pattern::note("learned")]),
         best_moves: 2,
-        title: ("Lose an addition", "弄丢一次加法"),
         system: (
             "Two servers, called replicas, each add to their own copy of a total. They compare it twice a second, and the newer total wins.",
             "两台服务器（叫作副本）各自在自己的那份总数上累加。它们每秒比对两次，较新的总数获胜。",
         ),
-        terms: &[Term::new(
-            ("gossip", "Gossip"),
-            ("the message in which a replica tells its total", "副本用来告知自己总数的消息"),
-        )],
         goal: ("An addition is missing from the total", "总数里少了一次加法"),
         harm: harms::lost_addition,
         hints: [
@@ -58,31 +61,41 @@ pub static CHALLENGES: [Challenge; 4] = [
             "Both replicas added before they had heard from each other. Neither total has both additions, so one is lost whichever wins.",
             "两个副本在互通消息之前各自做了加法。哪个总数都不包含两次加法，所以无论谁获胜都会丢掉一次。",
         ),
-        remedy: (
-            "Keep a separate count for each replica. When replicas compare, they keep the larger of each count, and the total is their sum.",
-            "为每个副本单独计数。比对时每项计数都取较大的那个，总数就是各项之和。",
-        ),
-        fix: Some(Fix {
-            settings: "variant=none",
-            names: [("One total", "一个总数"), ("A count for each replica", "每个副本单独计数")],
-            results: [("an addition is lost", "丢了一次加法"), ("no addition is lost", "没有丢失加法")],
+    },
+    remedy: (
+        "Keep a separate count for each replica. When replicas compare, they keep the larger of each count, and the total is their sum.",
+        "为每个副本单独计数。比对时每项计数都取较大的那个，总数就是各项之和。",
+    ),
+    patches: &[Patch {
+        name: ("A count for each replica", "每个副本单独计数"),
+        settings: "variant=none",
+        program: &[],
+        event: Some(Pattern::note("learned")),
+        settles_in: Micros::from_s(1),
+        class: Class::Holds {
+            known_as: None,
             system: (
                 "Each replica adds only to its own count. When they compare, they keep the larger of each count, and the total is their sum.",
                 "每个副本只累加自己的那项计数。比对时每项都取较大的那个，总数就是各项之和。",
             ),
-            event: Some(Pattern::note("learned")),
             price: (
                 "Each replica stores and sends a count for every replica, instead of one number.",
                 "每个副本要保存和发送的不再是一个数，而是每个副本各一项计数。",
             ),
-            settles_in: Micros::from_s(1),
-        }),
-    },
-    Challenge {
-        lesson: "isolation",
+        },
+    }],
+};
+
+pub static OVERDRAW: Challenge = Challenge {
+    lesson: "isolation",
+    settings: "",
+    start: "0s latency all fixed 50ms",
+    title: ("Overdraw the accounts", "让账户透支"),
+    program: &[],
+    terms: &[Term::new(("commit", "提交"), ("to make a transaction final", "让事务最终生效"))],
+    first: Round {
         task: "overdraw",
         settings: "",
-        start: "0s latency all fixed 50ms",
         picture: Picture::new(&["C1 C2", "DB"], 165.0, &[PlateRows::of("DB", &["x", "y"]), PlateRows::of_clients("C")]),
         tools: &[
             Tool::new(("C1 takes 90 from x", "C1 从 x 取 90"), "request C1 withdraw x 90"),
@@ -90,12 +103,10 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         pace: Pace::stopping_at(&[Pattern::ANSWER]),
         best_moves: 2,
-        title: ("Overdraw the accounts", "让账户透支"),
         system: (
             "A client reads the accounts x and y, and withdraws if together they cover the sum. This database lets others change an account once it has been read.",
             "客户端先读取账户 x 和 y，两者之和够用才取款。账户一经读完，这个数据库就允许别人修改它。",
         ),
-        terms: &[Term::new(("commit", "提交"), ("to make a transaction final", "让事务最终生效"))],
         goal: ("The two accounts together fall below zero", "两个账户之和小于零"),
         harm: harms::overdraft,
         hints: [
@@ -121,31 +132,44 @@ pub static CHALLENGES: [Challenge; 4] = [
             "Each client checked the accounts before the other had subtracted. Both checks were true when they were made, and out of date when they were used.",
             "每个客户端都在对方扣钱之前检查了账户。两次检查在当时都没错，可用到的时候已经过时了。",
         ),
-        remedy: (
-            "Lock every account that a client has read until its withdrawal is final. If two clients wait for each other, one of them starts again.",
-            "客户端读过的账户一直锁到取款最终完成。如果两个客户端互相等待，其中一个就从头再来。",
-        ),
-        fix: Some(Fix {
-            settings: "variant=none",
-            names: [("Unlocked after the read", "读完就解锁"), ("Locked to the end", "锁到最后")],
-            results: [("x + y is below zero", "x + y 小于零"), ("x + y is not below zero", "x + y 不小于零")],
+    },
+    remedy: (
+        "Lock every account that a client has read until its withdrawal is final. If two clients wait for each other, one of them starts again.",
+        "客户端读过的账户一直锁到取款最终完成。如果两个客户端互相等待，其中一个就从头再来。",
+    ),
+    patches: &[Patch {
+        name: ("Locked to the end", "锁到最后"),
+        settings: "variant=none",
+        program: &[],
+        event: Some(Pattern::note("blocked")),
+        settles_in: Micros::from_s(3),
+        class: Class::Holds {
+            known_as: None,
             system: (
                 "A client reads the accounts x and y, and withdraws if together they cover the sum. This database locks both until the withdrawal is final.",
                 "客户端先读取账户 x 和 y，两者之和够用才取款。这个数据库会锁住两个账户，直到取款最终完成。",
             ),
-            event: Some(Pattern::note("blocked")),
             price: (
                 "Clients wait for each other's locks, and sometimes one has to start again.",
                 "客户端要等待彼此的锁，有时其中一个还得从头再来。",
             ),
-            settles_in: Micros::from_s(3),
-        }),
-    },
-    Challenge {
-        lesson: "load-balancing",
+        },
+    }],
+};
+
+pub static CAPTURED: Challenge = Challenge {
+    lesson: "load-balancing",
+    settings: "users=1 orders_pct=0",
+    start: "10s end",
+    title: ("The broken server wins", "坏掉的服务器赢了"),
+    program: &[],
+    terms: &[
+        Term::new(("probe", "探测"), ("the balancer's message “alive?”", "均衡器询问服务器是否还活着的消息")),
+        Term::new(("eject", "摘除"), ("to leave a server out for a while", "暂时不再给某台服务器请求")),
+    ],
+    first: Round {
         task: "captured",
-        settings: "users=1 orders_pct=0",
-        start: "10s end",
+        settings: "",
         picture: Picture::new(&["S1 S2 S3", "U1 B1 -", "S4 S5 S6"], 108.0, &[PlateRows::of("S", &["share"])]),
         tools: &[
             Tool::crash(("Crash a server", "让服务器崩溃"), SERVERS),
@@ -158,15 +182,10 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         pace: Pace::stopping_at(&[]).in_spans(Micros::from_ms(1_000), Micros::from_s(10)),
         best_moves: 1,
-        title: ("The broken server wins", "坏掉的服务器赢了"),
         system: (
             "The balancer sends each request to the server with the fewest unanswered ones. It does not look at what the servers answer.",
             "均衡器把每个请求交给未答复请求最少的服务器。它不看服务器答复了什么。",
         ),
-        terms: &[
-            Term::new(("probe", "探测"), ("the balancer's message “alive?”", "均衡器询问服务器是否还活着的消息")),
-            Term::new(("eject", "摘除"), ("to leave a server out for a while", "暂时不再给某台服务器请求")),
-        ],
         goal: ("One server gets a third of the load", "一台服务器承担三分之一的请求"),
         harm: harms::captured_load,
         hints: [
@@ -180,45 +199,50 @@ pub static CHALLENGES: [Challenge; 4] = [
             "An error takes less time than real work. So the failing server always looked idle, and drew more requests than the healthy ones.",
             "报错比真正干活快。所以出错的服务器总显得很空闲，得到的请求比正常的服务器还多。",
         ),
-        remedy: (
-            "Let the balancer look at the answers. After several errors in a row it ejects the server, which means that it leaves it out for a while.",
-            "让均衡器查看答复。连续出错几次之后，就把这台服务器摘除，也就是暂时不再给它请求。",
-        ),
-        fix: Some(Fix {
-            settings: "passive=on",
-            names: [("Answers are ignored", "不看答复"), ("Errors eject a server", "出错就摘除")],
-            results: [("one gets a third", "一台得到三分之一"), ("none gets a third", "没有哪台得到三分之一")],
+    },
+    remedy: (
+        "Let the balancer look at the answers. After several errors in a row it ejects the server, which means that it leaves it out for a while.",
+        "让均衡器查看答复。连续出错几次之后，就把这台服务器摘除，也就是暂时不再给它请求。",
+    ),
+    patches: &[Patch {
+        name: ("Errors eject a server", "出错就摘除"),
+        settings: "passive=on",
+        program: &[],
+        event: Some(Pattern::note("ejected")),
+        settles_in: Micros::ZERO,
+        class: Class::Holds {
+            known_as: None,
             system: (
                 "The balancer sends each request to the server with the fewest unanswered ones. It leaves a server out for a while after several errors in a row.",
                 "均衡器把每个请求交给未答复请求最少的服务器。连续出错几次的服务器会被暂时摘除。",
             ),
-            event: Some(Pattern::note("ejected")),
             price: (
                 "While a server is left out, the others carry its load, even if it has recovered.",
                 "一台服务器被摘除期间，即使它已经恢复，它的负载也要由其他服务器承担。",
             ),
-            settles_in: Micros::ZERO,
-        }),
-    },
-    Challenge {
-        lesson: "retry",
+        },
+    }],
+};
+
+pub static STORM: Challenge = Challenge {
+    lesson: "retry",
+    settings: "",
+    start: "3s end",
+    title: ("A storm that outlives its cause", "起因消失，风暴还在"),
+    program: &[],
+    terms: &[],
+    first: Round {
         task: "storm",
         settings: "",
-        start: "3s end",
         picture: Picture::new(&["C*", "S"], 300.0, &[PlateRows::of("S", &["goodput", "queue", "stale"])])
             .with_crowd(("20 clients", "20 个客户端")),
-        tools: &[
-            Tool::new(("Send one more payment", "再发一笔付款"), "request C1 pay 5"),
-            Tool::crash(("Crash the service", "让服务崩溃"), "S"),
-        ],
+        tools: &[Tool::new(("Send one more payment", "再发一笔付款"), "request C1 pay 5"), CRASH_SERVICE],
         pace: Pace::stopping_at(&[]).in_spans(Micros::from_ms(1_000), Micros::from_s(6)),
         best_moves: 2,
-        title: ("A storm that outlives its cause", "起因消失，风暴还在"),
         system: (
             "Twenty clients repeat every call that takes over 250\u{a0}ms. The service works through its queue, even on calls that the clients have given up.",
             "二十个客户端会重发每个超过 250\u{a0}ms 的调用。服务按顺序处理积压的调用，连客户端已经放弃的也不例外。",
         ),
-        terms: &[],
         goal: ("It stays swamped for ten seconds after a repair", "故障修复十秒之后，服务仍然不堪重负"),
         harm: harms::storm,
         hints: [
@@ -235,24 +259,27 @@ pub static CHALLENGES: [Challenge; 4] = [
             "Repeated calls made the queue so long that answers came too late. Each late answer caused more repeats, so the overload fed itself.",
             "重发的调用让队列变得太长，答复都来不及。每个迟到的答复又引来更多重发，过载就这样自己维持了下去。",
         ),
-        remedy: (
-            "Give each client a retry budget: it may repeat only a small share of its calls. The load then stays close to the usual one.",
-            "给每个客户端一份重试预算：它只能重发一小部分调用。这样负载就不会比平时高出多少。",
-        ),
-        fix: Some(Fix {
-            settings: "variant=none",
-            names: [("No retry budget", "没有重试预算"), ("With a retry budget", "有重试预算")],
-            results: [("swamped for ten seconds", "过载持续十秒"), ("no lasting overload", "过载没有持续")],
+    },
+    remedy: (
+        "Give each client a retry budget: it may repeat only a small share of its calls. The load then stays close to the usual one.",
+        "给每个客户端一份重试预算：它只能重发一小部分调用。这样负载就不会比平时高出多少。",
+    ),
+    patches: &[Patch {
+        name: ("With a retry budget", "有重试预算"),
+        settings: "variant=none",
+        program: &[],
+        event: Some(Pattern::note_with("stopped-trying", r#""budget""#)),
+        settles_in: Micros::from_s(1),
+        class: Class::Holds {
+            known_as: None,
             system: (
                 "Twenty clients repeat calls that take over 250\u{a0}ms. Each has a retry budget, so it can repeat only a small share of them.",
                 "二十个客户端会重发超过 250\u{a0}ms 的调用。每个客户端都有重试预算，所以只能重发一小部分。",
             ),
-            event: Some(Pattern::note_with("stopped-trying", r#""budget""#)),
             price: (
                 "A client that has spent its budget reports a failure which one more retry might have avoided.",
                 "预算用完的客户端会直接报告失败，尽管再重试一次也许就能成功。",
             ),
-            settles_in: Micros::from_s(1),
-        }),
-    },
-];
+        },
+    }],
+};

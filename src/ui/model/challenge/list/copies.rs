@@ -6,17 +6,21 @@ use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Fix, NearMiss, Pace};
+use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
 use kit::session::Returned;
 
 const MODULES: &str = "M1 M2 M3";
 
-pub static CHALLENGES: [Challenge; 4] = [
-    Challenge {
-        lesson: "primary-backup",
+pub static LOSE_ONE: Challenge = Challenge {
+    lesson: "primary-backup",
+    settings: "clients=1",
+    start: "0s latency all fixed 20ms\n500ms end",
+    title: ("Lose a write that was answered", "弄丢已答复的写入"),
+    program: &[],
+    terms: &[RECORD, HEARTBEAT, LOG],
+    first: Round {
         task: "lose-one",
-        settings: "clients=1",
-        start: "0s latency all fixed 20ms\n500ms end",
+        settings: "",
         picture: Picture::new(
             &["C1 L", "S1 S2"],
             140.0,
@@ -28,12 +32,10 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         pace: Pace::stopping_at(&[Pattern::ANSWER]),
         best_moves: 2,
-        title: ("Lose a write that was answered", "弄丢已答复的写入"),
         system: (
             "The primary server puts a write in its log, answers “written”, and copies it to the backup later. If it falls silent, the view service names a new line-up, called a view.",
             "主节点把写入记进日志，答复“已写入”，过后才复制给备节点。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
         ),
-        terms: &[RECORD, HEARTBEAT, LOG],
         goal: ("The new primary lacks an answered write", "新的主节点缺少一次已答复的写入"),
         harm: harms::lost_write,
         hints: [
@@ -53,31 +55,41 @@ pub static CHALLENGES: [Challenge; 4] = [
             "The primary said “written” while it had the only copy. The server that took over had never heard of the write.",
             "主节点答复“已写入”时，只有它自己存着这次写入。接手的服务器从没听说过它。",
         ),
-        remedy: (
-            "Answer only after the backup has the write too. Every write then takes longer.",
-            "等备节点也有了这次写入再答复。这样每次写入都会慢一些。",
-        ),
-        fix: Some(Fix {
-            settings: "wait=all",
-            names: [("Answers first", "先答复"), ("Waits for the backup", "等待备节点")],
-            results: [
-                ("an answered write is lost", "已答复的写入丢了"),
-                ("no answered write is lost", "已答复的写入没有丢"),
-            ],
+    },
+    remedy: (
+        "Answer only after the backup has the write too. Every write then takes longer.",
+        "等备节点也有了这次写入再答复。这样每次写入都会慢一些。",
+    ),
+    patches: &[Patch {
+        name: ("Waits for the backup", "等待备节点"),
+        settings: "wait=all",
+        program: &[],
+        event: Some(Pattern::note("appended").of("S2")),
+        settles_in: Micros::from_s(2),
+        class: Class::Holds {
+            known_as: None,
             system: (
                 "The primary server answers a write only after the backup has it too. If it falls silent, the view service names a new line-up, called a view.",
                 "主节点要等备节点也有了写入才答复。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
             ),
-            event: Some(Pattern::note("appended").of("S2")),
             price: ("Every write waits for a round trip to the backup.", "每次写入都要多等一次到备份的往返。"),
-            settles_in: Micros::from_s(2),
-        }),
-    },
-    Challenge {
-        lesson: "quorum-replication",
+        },
+    }],
+};
+
+pub static STALE_READ: Challenge = Challenge {
+    lesson: "quorum-replication",
+    settings: "repair=off compare_ms=0 read_fan=r",
+    start: "0s latency all fixed 20ms\n100ms end",
+    title: ("Written, and not to be found", "写入了，却读不到"),
+    program: &[],
+    terms: &[
+        Term::new(("S1:1", "S1:1"), ("the first write that S1 accepted", "S1 接受的第一次写入")),
+        Term::new(("“–”", "“–”"), ("nothing was found", "什么也没读到")),
+    ],
+    first: Round {
         task: "stale-read",
-        settings: "repair=off compare_ms=0 read_fan=r",
-        start: "0s latency all fixed 20ms\n100ms end",
+        settings: "",
         picture: Picture::new(
             &["C1 S3 C2", "S1 - S2"],
             108.0,
@@ -90,15 +102,10 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         pace: Pace::stopping_at(&[Pattern::ANSWER]).and_before_a_fault_at(&[Pattern::SENDING.of("S1")]),
         best_moves: 3,
-        title: ("Written, and not to be found", "写入了，却读不到"),
         system: (
             "Three servers keep copies of x. A write is answered once one of them has it, and a read is answered from one copy.",
             "三台服务器各存一份 x。只要有一台存下，写入就得到答复；读取也只看一份。",
         ),
-        terms: &[
-            Term::new(("S1:1", "S1:1"), ("the first write that S1 accepted", "S1 接受的第一次写入")),
-            Term::new(("“–”", "“–”"), ("nothing was found", "什么也没读到")),
-        ],
         goal: ("A read misses a write that was answered before it began", "写入得到答复之后才开始的读取，没有读到它"),
         harm: harms::stale_read,
         hints: [
@@ -121,31 +128,51 @@ pub static CHALLENGES: [Challenge; 4] = [
             "The write waited for one server, and the read was answered from the copy of another. Nothing made the two meet.",
             "写入只等了一台服务器，读取看的是另一台上的那份。没有任何规则保证两者相遇。",
         ),
-        remedy: (
-            "Let a write wait for two servers, and a read ask two. Among three, any two pairs share a server.",
-            "让写入等两台服务器，读取也问两台。三台之中，任意两组两台必有一台相同。",
-        ),
-        fix: Some(Fix {
-            settings: "r=2 w=2",
-            names: [("One of three", "三台中的一台"), ("Two of three", "三台中的两台")],
-            results: [("the write is missed", "没读到写入"), ("no answered write is missed", "没有漏掉已答复的写入")],
+    },
+    remedy: (
+        "Let a write wait for two servers, and a read ask two. Among three, any two pairs share a server.",
+        "让写入等两台服务器，读取也问两台。三台之中，任意两组两台必有一台相同。",
+    ),
+    patches: &[Patch {
+        name: ("Two of three", "三台中的两台"),
+        settings: "r=2 w=2",
+        program: &[],
+        event: None,
+        settles_in: Micros::from_s(1),
+        class: Class::Holds {
+            known_as: None,
             system: (
                 "Three servers keep copies of x. A write is answered once two of them have it, and a read takes the newer of two copies.",
                 "三台服务器各存一份 x。有两台存下，写入才得到答复；读取在两份中取较新的。",
             ),
-            event: None,
             price: (
                 "Reads and writes take longer, and fail while two of the three servers are out of reach.",
                 "读和写都更慢；三台服务器中有两台联系不上时，读写都会失败。",
             ),
-            settles_in: Micros::from_s(1),
-        }),
-    },
-    Challenge {
-        lesson: "consistent-hashing",
+        },
+    }],
+};
+
+pub static BREAK_MACHINE: Challenge = Challenge {
+    lesson: "consistent-hashing",
+    settings: "",
+    start: "100ms request C1 put k2 1\n200ms request C1 put k3 1\n300ms request C1 put k4 1\n600ms end",
+    title: ("Three copies, two crashes", "三份副本，两次崩溃"),
+    program: &[],
+    terms: &[
+        Term::new(
+            ("ring", "环"),
+            ("the router's plan of which nodes keep which keys", "路由器的分配方案，规定哪些节点存哪些键"),
+        ),
+        Term::new(("replica", "副本"), ("a node that keeps a copy", "键的一份拷贝，或存着它的节点")),
+        Term::new(
+            ("version", "版本"),
+            ("a number that rises with each write of a key", "一个键每写入一次就增大的编号"),
+        ),
+    ],
+    first: Round {
         task: "break-machine",
         settings: "",
-        start: "100ms request C1 put k2 1\n200ms request C1 put k3 1\n300ms request C1 put k4 1\n600ms end",
         picture: Picture::new(&["S1 S2 S3", "C1 R1 -", "S4 - S5"], 112.0, &[PlateRows::of("S", &["keys"])]),
         tools: &[
             Tool::new(("Read a key", "读取键"), "request C1 get {0}").on("k2 k3 k4"),
@@ -153,22 +180,10 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         pace: Pace::stopping_at(&[Pattern::ANSWER, Pattern::note("suspects")]),
         best_moves: 2,
-        title: ("Three copies, two crashes", "三份副本，两次崩溃"),
         system: (
             "The router stores each key (k2, k3, k4) three times on servers, called nodes, to survive two crashes. It picks the places by a hash, and may pick one node twice.",
             "路由器为每个键（k2、k3、k4）在服务器（叫作节点）上保存三份副本，目的是经得起两个节点崩溃。它按哈希值选位置，可能两次选中同一个节点。",
         ),
-        terms: &[
-            Term::new(
-                ("ring", "环"),
-                ("the router's plan of which nodes keep which keys", "路由器的分配方案，规定哪些节点存哪些键"),
-            ),
-            Term::new(("replica", "副本"), ("a node that keeps a copy", "键的一份拷贝，或存着它的节点")),
-            Term::new(
-                ("version", "版本"),
-                ("a number that rises with each write of a key", "一个键每写入一次就增大的编号"),
-            ),
-        ],
         goal: ("After two crashes, a stored key cannot be read", "两次崩溃之后，一个已存的键无法读取"),
         harm: harms::unreadable_key,
         hints: [
@@ -191,34 +206,38 @@ pub static CHALLENGES: [Challenge; 4] = [
             "Two of the key's three copies had their place on the same node. So the key could survive one crash, and not two.",
             "这个键的三份副本里，有两份落在同一个节点上。所以它只经得起一次崩溃，经不起两次。",
         ),
-        remedy: (
-            "When placing a copy, skip every node that already has one.",
-            "放置副本时，跳过已经有一份副本的节点。",
-        ),
-        fix: Some(Fix {
-            settings: "variant=none",
-            names: [("Any three places", "任意三个位置"), ("Three different nodes", "三个不同的节点")],
-            results: [
-                ("a key cannot be read", "有个键读不到了"),
-                ("every key is on a running node", "每个键都还在运行中的节点上"),
-            ],
+    },
+    remedy: ("When placing a copy, skip every node that already has one.", "放置副本时，跳过已经有一份副本的节点。"),
+    patches: &[Patch {
+        name: ("Three different nodes", "三个不同的节点"),
+        settings: "variant=none",
+        program: &[],
+        event: None,
+        settles_in: Micros::from_ms(100),
+        class: Class::Holds {
+            known_as: None,
             system: (
                 "The router stores each key (k2, k3, k4) three times on servers, called nodes, to survive two crashes. It picks three different nodes.",
                 "路由器为每个键（k2、k3、k4）在服务器（叫作节点）上保存三份副本，目的是经得起两个节点崩溃。它把副本放在三个不同的节点上。",
             ),
-            event: None,
             price: (
                 "Placing a key takes a little longer, since some places have to be skipped.",
                 "放置一个键要多花一点时间，因为有些位置必须跳过。",
             ),
-            settles_in: Micros::from_ms(100),
-        }),
-    },
-    Challenge {
-        lesson: "voting",
+        },
+    }],
+};
+
+pub static BREAK_SILENCE: Challenge = Challenge {
+    lesson: "voting",
+    settings: "",
+    start: "0s latency all fixed 20ms",
+    title: ("A majority of one", "一票的多数"),
+    program: &[],
+    terms: &[],
+    first: Round {
         task: "break-silence",
         settings: "",
-        start: "0s latency all fixed 20ms",
         picture: Picture::new(
             &["C - V", MODULES],
             112.0,
@@ -233,12 +252,10 @@ pub static CHALLENGES: [Challenge; 4] = [
         ],
         pace: Pace::stopping_at(&[Pattern::ANSWER]),
         best_moves: 4,
-        title: ("A majority of one", "一票的多数"),
         system: (
             "Three computers, called modules, square the same number. The voter takes the majority of the answers that came.",
             "三台计算机（叫作模块）计算同一个数的平方。表决器在收到的答案中取多数。",
         ),
-        terms: &[],
         goal: ("The client gets a wrong result", "客户端得到错误的结果"),
         harm: harms::wrong_result,
         hints: [
@@ -261,24 +278,27 @@ pub static CHALLENGES: [Challenge; 4] = [
             "The voter counted only the answers that came. With the other two modules silent, one wrong answer was a majority.",
             "表决器只数收到的答案。另外两个模块一沉默，一个错误的答案就成了多数。",
         ),
-        remedy: (
-            "Ask for a majority of all three modules, whether they answer or not. Without one, give no result.",
-            "要求全部三个模块中的多数，不管它们有没有答复。凑不够就不给结果。",
-        ),
-        fix: Some(Fix {
-            settings: "variant=none",
-            names: [("Most of those that came", "收到的答案中的多数"), ("Two of all three", "全部三个中的两个")],
-            results: [("a wrong result", "结果错误"), ("no wrong result", "没有错误的结果")],
+    },
+    remedy: (
+        "Ask for a majority of all three modules, whether they answer or not. Without one, give no result.",
+        "要求全部三个模块中的多数，不管它们有没有答复。凑不够就不给结果。",
+    ),
+    patches: &[Patch {
+        name: ("Two of all three", "全部三个中的两个"),
+        settings: "variant=none",
+        program: &[],
+        event: Some(Pattern::note("no-majority")),
+        settles_in: Micros::from_s(1),
+        class: Class::Holds {
+            known_as: None,
             system: (
                 "Three computers, called modules, square the same number. The voter gives a result only if two of them agree.",
                 "三台计算机（叫作模块）计算同一个数的平方。只有两个模块一致，表决器才给出结果。",
             ),
-            event: Some(Pattern::note("no-majority")),
             price: (
                 "With two modules silent, the client gets no result, even if the third is right.",
                 "两个模块沉默时，即使第三个算对了，客户端也得不到结果。",
             ),
-            settles_in: Micros::from_s(1),
-        }),
-    },
-];
+        },
+    }],
+};

@@ -1,17 +1,19 @@
 //! Plays every challenge as the page does.
 
+mod patches;
 mod random;
 mod shortest;
 mod terms;
 
 use super::address::{self, Asked};
 use super::attempt::{Attempt, Refusal};
-use super::fix::Replay;
 use super::harm::Harm;
 use super::names::PlainNames;
 use super::playback::Playback;
+use super::program::Program;
 use super::progress::Progress;
-use super::{Challenge, System, in_lang, list};
+use super::replay::Replay;
+use super::{Challenge, Patch, System, list};
 use crate::i18n::Lang;
 use crate::lessons::{Opening, find};
 use crate::scene::Point;
@@ -29,137 +31,100 @@ fn opening(challenge: &Challenge) -> &'static Opening {
     find(challenge.lesson).unwrap().opening
 }
 
-fn begin(challenge: &'static Challenge, system: System) -> Attempt {
-    Attempt::new(challenge, system, opening(challenge))
+/// Every round of every challenge.
+fn rounds() -> impl Iterator<Item = System> {
+    list::all().flat_map(Challenge::rounds)
+}
+
+fn named(id: &str) -> System {
+    rounds().find(|it| name(*it).ends_with(&format!("/{id}"))).unwrap()
+}
+
+fn name(system: System) -> String {
+    system.id().unwrap_or_else(|| format!("{} on “{}”", system.challenge.id(), system.patch.unwrap().name.0))
+}
+
+fn begin(system: System) -> Attempt {
+    Attempt::new(system, opening(system.challenge))
+}
+
+fn replay(attempt: &Attempt, patch: &'static Patch) -> Replay {
+    Replay::of(attempt, patch, opening(attempt.system.challenge)).0
 }
 
 /// The presses of the best solution, and those of the near miss.
-fn scripts(challenge: &Challenge) -> (&'static str, Option<&'static str>) {
-    let line = include_str!("scripts.txt").lines().find_map(|line| line.strip_prefix(&format!("{}: ", challenge.id())));
-    let line = line.unwrap_or_else(|| panic!("{} has no script", challenge.id()));
+fn scripts(system: System) -> (&'static str, Option<&'static str>) {
+    let line = include_str!("scripts.txt").lines().find_map(|line| line.strip_prefix(&format!("{}: ", name(system))));
+    let line = line.unwrap_or_else(|| panic!("{} has no script", name(system)));
     line.split_once(" ! ").map_or((line, None), |(best, near_miss)| (best, Some(near_miss)))
+}
+
+/// Makes the move with this act. For a message, a part of its label takes the place of its number.
+fn make(attempt: &mut Attempt, act: &str) -> Option<Playback> {
+    let (verb, rest) = act.split_once(' ')?;
+    let is_for_message = ["drop", "hold", "release"].contains(&verb);
+    let mut offers = attempt.buttons(Lang::En).into_iter().flat_map(|button| button.offers);
+    let offer =
+        offers.find(|it| it.act == act || is_for_message && it.act.starts_with(verb) && it.label.contains(rest))?;
+    Some(attempt.make(&offer))
 }
 
 /// Calls `seen` after each press, with its playback.
 fn play(attempt: &mut Attempt, presses: &str, seen: &mut dyn FnMut(&Attempt, &str, Playback)) {
     for press in presses.split(", ") {
-        let (verb, rest) = press.split_once(' ').unwrap_or((press, ""));
-        let count = match verb {
-            "on" => ON_MAX,
-            "go" | "step" => rest.parse().unwrap_or(1),
-            _ => 1,
+        let (press, count) = match press.split_once(' ') {
+            None if press == "on" => ("go", ON_MAX),
+            Some((verb @ ("go" | "step"), count)) => (verb, count.parse().unwrap()),
+            _ => (press, 1),
         };
         for _ in 0..count {
-            let playback =
-                match verb {
-                    _ if attempt.is_solved() => None,
-                    "on" | "go" => attempt.go_on(),
-                    "step" => attempt.step(),
-                    _ => {
-                        let mut offers = attempt.buttons(Lang::En).into_iter().flat_map(|button| button.offers);
-                        let is_for_message = ["drop", "hold", "release"].contains(&verb);
-                        let offer = offers.find(|it| {
-                            it.act == press || is_for_message && it.act.starts_with(verb) && it.label.contains(rest)
-                        });
-                        Some(attempt.make(
-                            &offer.unwrap_or_else(|| panic!("{}: `{press}` is not offered", attempt.challenge.id())),
-                        ))
-                    }
-                };
+            let playback = match press {
+                _ if attempt.is_solved() => None,
+                "go" => attempt.go_on(),
+                "step" => attempt.step(),
+                _ => make(attempt, press).or_else(|| panic!("{}: `{press}` is not offered", name(attempt.system))),
+            };
             let Some(playback) = playback else { break };
-            seen(
-                attempt,
-                if verb == "on" {
-                    "go"
-                } else if count > 1 {
-                    verb
-                } else {
-                    press
-                },
-                playback,
-            );
+            seen(attempt, press, playback);
         }
     }
 }
 
-fn solved(challenge: &'static Challenge) -> Attempt {
-    let mut attempt = begin(challenge, System::Flawed);
-    play(&mut attempt, scripts(challenge).0, &mut |_, _, _| ());
+fn played(system: System, presses: &str) -> Attempt {
+    let mut attempt = begin(system);
+    play(&mut attempt, presses, &mut |_, _, _| ());
     attempt
+}
+
+fn solved(system: System) -> Attempt {
+    played(system, scripts(system).0)
 }
 
 #[test]
 fn the_best_known_solution_wins_and_playing_on_without_a_move_does_not() {
     assert_eq!(list::all().count(), 20);
-    for challenge in list::all() {
-        let (attempt, id) = (solved(challenge), challenge.id());
-        assert_eq!((attempt.is_solved(), attempt.move_count()), (true, challenge.best_moves), "{id}");
-        assert!((2..=5).contains(&challenge.tools.len()), "{id}");
-        let mut idle = begin(challenge, System::Flawed);
-        play(&mut idle, "on", &mut |_, _, _| ());
-        assert!(!idle.is_solved(), "{id}");
-    }
-}
-
-#[test]
-fn the_best_solution_does_no_harm_on_the_fix_and_the_fix_is_seen_at_work() {
-    for challenge in list::all() {
-        let (replay, id) = (Replay::of(&solved(challenge), opening(challenge)), challenge.id());
-        assert_eq!(replay.is_some(), challenge.fix.is_some(), "{id}");
-        let Some((replay, _)) = replay else { continue };
-        let sentences = replay.sentences(Lang::En).join(" ");
-        assert!(!replay.is_broken && !sentences.contains("not possible"), "{id}: {sentences}");
-        let shows_rule = sentences.contains(replay.fix.system.0);
-        assert_eq!(shows_rule, replay.fix.event.is_none(), "{id}: {sentences}");
-    }
-}
-
-fn played(task: &str, presses: &str) -> Attempt {
-    let mut attempt = begin(list::all().find(|it| it.task == task).unwrap(), System::Flawed);
-    play(&mut attempt, presses, &mut |_, _, _| ());
-    attempt
-}
-
-#[test]
-fn the_fix_is_blamed_only_for_a_request_that_the_flawed_system_answered() {
-    for (task, presses, is_blamed) in [
-        ("break-machine", "request C1 get k3, crash S4, crash S5", false),
-        ("lww", "request C1 add 1, request C2 add 3, request C1 add 1, step, crash R1, on", false),
-        ("break-quorums", "request P1 propose 1, go, partition P1,A1 | P2,A2,A3, request P2 propose 2, on", true),
-    ] {
-        let attempt = played(task, presses);
-        let sentences = Replay::of(&attempt, opening(attempt.challenge)).unwrap().0.sentences(Lang::En).join(" ");
-        assert_eq!((attempt.is_solved(), sentences.contains("no answer")), (true, is_blamed), "{sentences}");
+    for system in rounds() {
+        let (attempt, id) = (solved(system), name(system));
+        assert_eq!((attempt.is_solved(), attempt.move_count()), (true, system.round.best_moves), "{id}");
+        assert!((2..=5).contains(&system.round.tools.len()), "{id}");
+        assert!(!played(system, "on").is_solved(), "{id}");
     }
 }
 
 #[test]
 fn a_suspicion_just_after_a_restart_is_no_false_alarm() {
-    let attempt = played("false-alarm", "crash S3, step, restart S3, step");
+    let attempt = played(named("false-alarm"), "crash S3, step, restart S3, step");
     assert!(attempt.run().tasks().iter().any(|it| it.id == "false-alarm" && it.solved.is_some()));
     assert!(!attempt.is_solved() && attempt.near_miss().is_some());
 }
 
 #[test]
-fn a_fix_that_changes_nothing_is_found_broken() {
-    for challenge in list::all() {
-        let Some(fix) = &challenge.fix else { continue };
-        let fix = Some(super::Fix { settings: "", ..*fix });
-        let unfixed = Box::leak(Box::new(Challenge { fix, ..*challenge }));
-        let (replay, _) = Replay::of(&solved(unfixed), opening(challenge)).unwrap();
-        assert!(replay.is_broken && replay.sentences(Lang::En).is_empty(), "{}", challenge.id());
-    }
-}
-
-#[test]
 fn a_near_miss_is_explained_and_never_on_the_way_to_the_best_solution() {
-    for challenge in list::all() {
-        let ((best, near_miss), id) = (scripts(challenge), challenge.id());
-        assert_eq!(near_miss.is_some(), challenge.near_miss.is_some(), "{id}");
-        play(&mut begin(challenge, System::Flawed), best, &mut |it, press, _| {
-            assert_eq!(it.near_miss(), None, "{id}: {press}")
-        });
-        let mut attempt = begin(challenge, System::Flawed);
+    for system in rounds() {
+        let ((best, near_miss), id) = (scripts(system), name(system));
+        assert_eq!(near_miss.is_some(), system.round.near_miss.is_some(), "{id}");
+        play(&mut begin(system), best, &mut |it, press, _| assert_eq!(it.near_miss(), None, "{id}: {press}"));
+        let mut attempt = begin(system);
         near_miss.inspect(|presses| play(&mut attempt, presses, &mut |_, _, _| ()));
         assert_eq!(attempt.near_miss().is_some(), near_miss.is_some(), "{id}");
     }
@@ -167,17 +132,17 @@ fn a_near_miss_is_explained_and_never_on_the_way_to_the_best_solution() {
 
 #[test]
 fn a_playback_ends_where_the_run_stands_and_undo_goes_back_press_by_press() {
-    for challenge in list::all() {
-        let mut attempt = begin(challenge, System::Flawed);
+    for system in rounds() {
+        let mut attempt = begin(system);
         let moment = |it: &Attempt| (it.run().digest(), it.run().status().now, it.move_count(), it.is_solved());
         let mut moments = vec![moment(&attempt)];
-        play(&mut attempt, scripts(challenge).0, &mut |attempt, press, mut playback| {
+        play(&mut attempt, scripts(system).0, &mut |attempt, press, mut playback| {
             while playback.frame(16.0) {}
-            assert_eq!(playback.run.digest(), attempt.run().digest(), "{}: {press}", challenge.id());
+            assert_eq!(playback.run.digest(), attempt.run().digest(), "{}: {press}", name(system));
             moments.push(moment(attempt));
         });
         while let Some(expected) = moments.pop() {
-            assert_eq!((moment(&attempt), attempt.can_undo()), (expected, !moments.is_empty()), "{}", challenge.id());
+            assert_eq!((moment(&attempt), attempt.can_undo()), (expected, !moments.is_empty()), "{}", name(system));
             attempt.undo();
         }
     }
@@ -185,12 +150,12 @@ fn a_playback_ends_where_the_run_stands_and_undo_goes_back_press_by_press() {
 
 #[test]
 fn every_node_is_drawn_with_all_its_rows_on_a_phone() {
-    for (challenge, lang) in list::all().flat_map(|it| Lang::ALL.map(|lang| (it, lang))) {
-        let (picture, id) = (&challenge.picture, challenge.id());
-        play(&mut begin(challenge, System::Flawed), scripts(challenge).0, &mut |attempt, press, _| {
-            let staging = picture.draw(attempt.run(), System::Flawed, Micros::ZERO, lang).staging;
+    for (system, lang) in rounds().flat_map(|it| Lang::ALL.map(|lang| (it, lang))) {
+        let (picture, program, id) = (&system.round.picture, Program::of(system), name(system));
+        play(&mut begin(system), scripts(system).0, &mut |attempt, press, _| {
+            let staging = picture.draw(attempt.run(), &program, Micros::ZERO, lang).staging;
             let mut layout = Layout::default();
-            layout.update(&staging, Point { x: 390.0, y: picture.height_px() });
+            layout.update(&staging, Point { x: 390.0, y: picture.height_px(&program) });
             let showing = Showing { now: attempt.run().status().now, resting: true, lang, name_of: &|_| None };
             for (figure, plate) in Board::new(staging.clone(), &layout, showing).figures.iter().zip(&staging.plates) {
                 let rows_px = 25.0 * plate.facts.len() as f64;
@@ -202,8 +167,8 @@ fn every_node_is_drawn_with_all_its_rows_on_a_phone() {
 }
 
 /// With `!` between the figures once they have parted.
-fn harm_line(challenge: &Challenge, run: &dyn Session) -> String {
-    let Harm { promise, fact, harmed } = Harm::of(challenge, run, Lang::En);
+fn harm_line(system: System, run: &dyn Session) -> String {
+    let Harm { promise, fact, harmed } = Harm::of(system.round, run, Lang::En);
     let between = if harmed.is_empty() { "|".to_owned() } else { format!("!{}!", harmed.join(",")) };
     format!("[{} {} {between} {} {}]", promise.0, promise.1, fact.0, fact.1)
 }
@@ -211,8 +176,8 @@ fn harm_line(challenge: &Challenge, run: &dyn Session) -> String {
 #[test]
 fn the_best_solutions_wait_at_most_60_times_in_all() {
     let mut waits = 0;
-    for challenge in list::all() {
-        play(&mut begin(challenge, System::Flawed), scripts(challenge).0, &mut |_, press, _| {
+    for system in list::all().map(Challenge::unpatched) {
+        play(&mut begin(system), scripts(system).0, &mut |_, press, _| {
             waits += usize::from(["go", "step"].contains(&press));
         });
     }
@@ -221,8 +186,8 @@ fn the_best_solutions_wait_at_most_60_times_in_all() {
 
 #[test]
 fn a_node_that_is_the_only_one_of_its_kind_is_called_by_that() {
-    let attempt = begin(list::all().next().unwrap(), System::Flawed);
-    let plain = |text, lang| PlainNames::of(attempt.run(), &attempt.challenge.picture, lang).apply(text);
+    let attempt = begin(named("charged-twice"));
+    let plain = |text, lang| PlainNames::of(attempt.run(), &attempt.round().picture, lang).apply(text);
     assert_eq!(
         plain("Service S charges 5 for request 1 of C1. C1's SOS goes to S.", Lang::En),
         "The service charges 5 for request 1 of the client. The client's SOS goes to the service."
@@ -234,28 +199,22 @@ fn a_node_that_is_the_only_one_of_its_kind_is_called_by_that() {
 #[test]
 fn the_solutions_read_as_recorded() {
     let mut text = String::new();
-    for challenge in list::all() {
-        let mut attempt = begin(challenge, System::Flawed);
-        writeln!(text, "{}", challenge.id()).unwrap();
-        play(&mut attempt, scripts(challenge).0, &mut |attempt, press, _| {
-            let news =
-                PlainNames::of(attempt.run(), &challenge.picture, Lang::En).apply(&attempt.news(2, Lang::En).join(" "));
-            writeln!(text, "  {press}: {}", format!("{} {news}", harm_line(challenge, attempt.run())).trim_end())
-                .unwrap();
-        });
-        if let Some((replay, _)) = Replay::of(&attempt, opening(challenge)) {
-            let result = in_lang(replay.fix.results[usize::from(!replay.is_broken)], Lang::En);
-            writeln!(
-                text,
-                "{}",
-                format!(
-                    "  on the fix, {result}: {} {}",
-                    harm_line(challenge, &*replay.run),
-                    replay.sentences(Lang::En).join(" ")
-                )
-                .trim_end()
-            )
-            .unwrap();
+    for system in rounds() {
+        let mut attempt = begin(system);
+        writeln!(text, "{}", name(system)).unwrap();
+        let mut add = |what: &str, system: System, run: &dyn Session, sentences: Vec<String>| {
+            let sentences = PlainNames::of(run, &system.round.picture, Lang::En).apply(&sentences.join(" "));
+            writeln!(text, "{}", format!("  {what}: {} {sentences}", harm_line(system, run)).trim_end()).unwrap();
+        };
+        play(&mut attempt, scripts(system).0, &mut |it, press, _| add(press, system, it.run(), it.news(2, Lang::En)));
+        for replay in system.challenge.patches.iter().map(|patch| replay(&attempt, patch)) {
+            let result = replay.broken_by.map_or("stopped".to_owned(), |attack| format!("broken by {attack:?}"));
+            add(
+                &format!("on “{}”, {result}", replay.patch.name.0),
+                replay.system,
+                &*replay.run,
+                replay.sentences(Lang::En),
+            );
         }
     }
     if std::env::var_os("NETSPLIT_WRITE").is_some() {
@@ -267,16 +226,17 @@ fn the_solutions_read_as_recorded() {
 /// `links.txt` is only ever appended to.
 #[test]
 fn shared_solutions_stay_solved() {
-    let mut unshared = Vec::from_iter(list::all().map(Challenge::id));
+    let mut unshared = Vec::from_iter(rounds());
     for hash in include_str!("links.txt").lines() {
         let Asked::Challenge(challenge, Some(link)) = address::parse(hash, &Progress::default()) else {
             panic!("{hash}")
         };
-        assert!(Attempt::of_link(challenge, link, opening(challenge)).unwrap().is_solved(), "{hash}");
-        unshared.retain(|id| *id != challenge.id());
+        let attempt = Attempt::of_link(challenge, link, opening(challenge)).unwrap();
+        assert!(attempt.is_solved(), "{hash}");
+        unshared.retain(|system| *system != attempt.system);
     }
-    let missing = list::all().filter(|it| unshared.contains(&it.id()));
-    let lines = missing.map(|it| challenge_hash(&it.id(), Some(&solved(it).run().link().unwrap())) + "\n");
+    let link = |it: &System| challenge_hash(&it.challenge.id(), Some(&solved(*it).run().link().unwrap()));
+    let lines = unshared.iter().map(|it| link(it) + "\n");
     assert!(unshared.is_empty(), "add to links.txt:\n{}", String::from_iter(lines));
 }
 
@@ -299,10 +259,10 @@ fn a_link_opens_in_its_own_edition_and_is_replayed_on_the_fix_in_it() {
     let challenge = list::all().next().unwrap();
     let opening = opening(challenge);
     let first_edition = Params::defaults(opening.params).with(opening.params, EDITION, 1).unwrap();
-    let mut played = Attempt::in_edition_of(challenge, System::Flawed, opening, &first_edition);
-    play(&mut played, scripts(challenge).0, &mut |_, _, _| ());
+    let mut played = Attempt::in_edition_of(challenge.unpatched(), opening, &first_edition);
+    play(&mut played, scripts(challenge.unpatched()).0, &mut |_, _, _| ());
     let opened = Attempt::of_link(challenge, &played.run().link().unwrap(), opening).unwrap();
-    let (replay, _) = Replay::of(&opened, opening).unwrap();
+    let replay = replay(&opened, challenge.fix().unwrap());
     assert!(opened.is_solved());
     assert_eq!([opened.run(), &*replay.run].map(|run| run.params().edition(opening.params)), [1, 1]);
 }
@@ -311,10 +271,10 @@ fn a_link_opens_in_its_own_edition_and_is_replayed_on_the_fix_in_it() {
 fn a_link_is_refused_if_it_is_damaged_or_has_a_move_that_no_tool_offers() {
     let (first, second) = (list::all().next().unwrap(), list::all().nth(1).unwrap());
     let refusal = |link: &str| Attempt::of_link(first, link, opening(first)).err();
-    let link = solved(first).run().link().unwrap();
+    let link = solved(first.unpatched()).run().link().unwrap();
     assert_eq!((refusal(&link), refusal(&link[..link.len() - 5])), (None, Some(Refusal::Damaged)));
-    assert_eq!(refusal(&solved(second).run().link().unwrap()), Some(Refusal::OtherRun));
-    let mut run = begin(first, System::Flawed).run().fork().unwrap();
+    assert_eq!(refusal(&solved(second.unpatched()).run().link().unwrap()), Some(Refusal::OtherRun));
+    let mut run = begin(first.unpatched()).run().fork().unwrap();
     run.inject(Input::node(NodeId(0), NodeFault::Crash)).unwrap();
     assert_eq!(refusal(&run.link().unwrap()), Some(Refusal::OtherRun));
 }
@@ -324,7 +284,7 @@ fn addresses_lead_to_the_list_a_challenge_or_a_message() {
     let progress = Progress::default().with("retry/charged-twice", 2);
     let asked = |hash: &str| match address::parse(hash, &progress) {
         Asked::List => "list".to_owned(),
-        Asked::Challenge(challenge, link) => format!("{} {link:?}", challenge.task),
+        Asked::Challenge(challenge, link) => format!("{} {link:?}", challenge.first.task),
         Asked::Unknown(id) => format!("unknown {id}"),
     };
     for (hash, expected) in [

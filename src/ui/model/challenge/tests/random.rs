@@ -1,13 +1,14 @@
-//! Random presses, on both systems of every challenge.
+//! Random presses, in every round and on every fix.
 
-use super::{begin, list, opening};
+use super::{begin, name, opening, replay, rounds};
 use crate::checks::Verdict;
 use crate::i18n::Lang;
+use crate::session::Session;
 use crate::sim::Micros;
 use crate::ui::model::challenge::attempt::Attempt;
-use crate::ui::model::challenge::fix::Replay;
 use crate::ui::model::challenge::harm::Harm;
-use crate::ui::model::challenge::{Challenge, System};
+use crate::ui::model::challenge::program::Program;
+use crate::ui::model::challenge::{Class, System};
 use xxhash_rust::xxh64::xxh64;
 
 const RUNS: u64 = 40;
@@ -16,15 +17,15 @@ const PRESSES: u64 = 30;
 const CAN_BREAK_FIX: &str = "captured";
 
 /// What every solution has used, because the flaw names it.
-fn needed_acts(challenge: &Challenge) -> &'static [&'static str] {
-    match challenge.task {
+fn needed_acts(system: System) -> &'static [&'static str] {
+    match name(system).rsplit(['/', '+']).next().unwrap() {
         "charged-twice" => &["drop"],
         "false-alarm" | "break-token" => &["pause"],
         "lww" | "overdraw" => &["request C1", "request C2"],
         "captured" => &["quick-error"],
         "break-silence" => &["wrong", "crash"],
         "break-alone" | "two-leaders" | "break-quorums" => &["partition"],
-        "break-vote" | "storm" => &["restart"],
+        "break-vote" | "storm" | "key-in-memory" => &["restart"],
         _ => &[],
     }
 }
@@ -53,27 +54,52 @@ pub(super) fn press_at_random(attempt: &mut Attempt, seed: u64, seen: &mut dyn F
 }
 
 /// Does what the page does after each press.
-fn show(attempt: &Attempt) {
-    attempt.challenge.picture.draw(attempt.run(), attempt.system, Micros::from_ms(100), Lang::Zh);
+pub(super) fn show(attempt: &Attempt) {
+    let (round, id) = (attempt.round(), name(attempt.system));
+    round.picture.draw(attempt.run(), &Program::of(attempt.system), Micros::from_ms(100), Lang::Zh);
     attempt.news(2, Lang::Zh);
     // A wrong belief shows before it wins the challenge. Any other line is red exactly when the goal is reached.
-    let (harm, challenge) = (Harm::of(attempt.challenge, attempt.run(), Lang::Zh), attempt.challenge);
-    let shows_belief = ["false-alarm", "two-leaders"].contains(&challenge.task);
-    assert!(
-        harm.has_parted() == attempt.is_solved() || harm.has_parted() && shows_belief,
-        "{}: {harm:?}",
-        challenge.id()
-    );
-    assert!(!harm.has_parted() || harm.promise.1 != harm.fact.1, "{}: {harm:?}", challenge.id());
+    let harm = Harm::of(round, attempt.run(), Lang::Zh);
+    let shows_belief = ["false-alarm", "two-leaders"].contains(&round.task);
+    assert!(harm.has_parted() == attempt.is_solved() || harm.has_parted() && shows_belief, "{id}: {harm:?}");
+    assert!(!harm.has_parted() || harm.promise.1 != harm.fact.1, "{id}: {harm:?}");
+}
+
+pub(super) fn is_violated(run: &dyn Session) -> bool {
+    run.properties().iter().any(|it| matches!(it.verdict, Verdict::Violated(..)))
+}
+
+/// Checks what the page says after a win with these acts. Returns whether the win beats the fix too.
+pub(super) fn check_ending(attempt: &Attempt, acts: &[String], place: &str) -> bool {
+    let (system, mut beats_fix) = (attempt.system, false);
+    assert!(attempt.move_count() >= system.round.best_moves, "{place}: {acts:?}");
+    assert!(needed_acts(system).iter().all(|part| acts.iter().any(|act| act.contains(part))), "{place}: {acts:?}");
+    for replay in system.challenge.patches.iter().map(|patch| replay(attempt, patch)) {
+        let (is_broken, place) = (replay.broken_by.is_some(), format!("{place}, {}: {acts:?}", replay.patch.name.0));
+        assert_eq!(Harm::of(replay.system.round, &*replay.run, Lang::En).has_parted(), is_broken, "{place}");
+        match replay.patch.class {
+            Class::Useless { .. } => assert!(is_broken, "{place}"),
+            Class::Hole { round, .. } => {
+                let won = replay.won_round(opening(system.challenge));
+                assert!(won.is_none_or(|won| won.move_count() >= round.best_moves), "{place}");
+            }
+            Class::Holds { .. } => {
+                assert!(!is_violated(&*replay.run) && (!is_broken || system.round.task == CAN_BREAK_FIX), "{place}");
+                beats_fix = is_broken;
+            }
+        }
+    }
+    beats_fix
 }
 
 #[test]
 fn every_ending_of_random_presses_is_true_and_replays_from_its_link() {
     let (mut wins, mut broken_fixes) = (0, 0);
-    for challenge in list::all() {
+    for system in rounds() {
+        let (challenge, round) = (system.challenge, system.round);
         // A crowd makes a run a hundred times as long.
-        for seed in 0..if challenge.pace.step.is_some() { RUNS / 4 } else { RUNS } {
-            let (mut attempt, place) = (begin(challenge, System::Flawed), format!("{}, seed {seed}", challenge.id()));
+        for seed in 0..if round.pace.step.is_some() { RUNS / 4 } else { RUNS } {
+            let (mut attempt, place) = (begin(system), format!("{}, seed {seed}", name(system)));
             let acts = press_at_random(&mut attempt, seed, &mut show);
             let link = attempt.run().link().unwrap();
             let reopened =
@@ -81,21 +107,13 @@ fn every_ending_of_random_presses_is_true_and_replays_from_its_link() {
             let state = |it: &Attempt| (it.run().digest(), it.run().status().now, it.move_count(), it.is_solved());
             assert_eq!(state(&reopened), state(&attempt), "{place}");
             let in_lesson = (opening(challenge).open_link)(&link).unwrap().tasks();
-            let solves_task = in_lesson.iter().any(|it| it.id == challenge.task && it.solved.is_some());
-            assert!(solves_task == attempt.is_solved() || solves_task && challenge.is_win.is_some(), "{place}");
-            if !attempt.is_solved() {
-                continue;
-            }
-            wins += 1;
-            assert!(attempt.move_count() >= challenge.best_moves, "{place}: {acts:?}");
-            assert!(
-                needed_acts(challenge).iter().all(|part| acts.iter().any(|act| act.contains(part))),
-                "{place}: {acts:?}"
-            );
-            if let Some((replay, _)) = Replay::of(&attempt, opening(challenge)) {
-                let is_violated = replay.run.properties().iter().any(|it| matches!(it.verdict, Verdict::Violated(..)));
-                assert!(!is_violated && (!replay.is_broken || challenge.task == CAN_BREAK_FIX), "{place}: {acts:?}");
-                broken_fixes += usize::from(replay.is_broken);
+            let solves_task = in_lesson.iter().any(|it| it.id == round.task && it.solved.is_some());
+            // A later round borrows its task, which the lesson judges only with the task's own settings.
+            let may_differ = system.patch.is_some() || solves_task && round.is_win.is_some();
+            assert!(solves_task == attempt.is_solved() || may_differ, "{place}");
+            if attempt.is_solved() {
+                wins += 1;
+                broken_fixes += usize::from(check_ending(&attempt, &acts, &place));
             }
         }
     }
@@ -104,13 +122,13 @@ fn every_ending_of_random_presses_is_true_and_replays_from_its_link() {
 
 #[test]
 fn the_repaired_system_can_be_attacked_with_the_same_tools() {
-    for challenge in list::all().filter(|it| it.fix.is_some()) {
+    for system in rounds().filter_map(|system| Some(system.with(system.challenge.fix()?))) {
         for seed in 0..RUNS / 10 {
-            let mut attempt = begin(challenge, System::Repaired);
+            let (mut attempt, challenge) = (begin(system), system.challenge);
             press_at_random(&mut attempt, seed, &mut show);
             let reopened = Attempt::of_link(challenge, &attempt.run().link().unwrap(), opening(challenge)).unwrap();
-            assert_eq!((reopened.system, reopened.is_solved()), (System::Repaired, attempt.is_solved()));
-            assert!(!attempt.is_solved() || challenge.task == CAN_BREAK_FIX, "{}, seed {seed}", challenge.id());
+            assert!(reopened.system.patch == system.patch && reopened.is_solved() == attempt.is_solved());
+            assert!(!attempt.is_solved() || system.round.task == CAN_BREAK_FIX, "{}, seed {seed}", name(system));
         }
     }
 }
