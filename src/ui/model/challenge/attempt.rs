@@ -69,11 +69,7 @@ pub(super) fn play_script(run: &mut dyn Session, script: &str) {
     script.and_then(|script| play(run, &script).ok()).expect("every challenge's scripts play in the tests");
 }
 
-/// Takes a run back to the step that reached a round's goal. False if none did.
-pub(super) fn stop_at_goal(run: &mut dyn Session, round: &Round) -> bool {
-    goal_step(run, round).map(|step| stop_at(run, step)).is_some()
-}
-
+/// Takes a run back to a step.
 pub(super) fn stop_at(run: &mut dyn Session, step: u32) {
     run.seek(step);
     let now = run.status().now;
@@ -346,7 +342,9 @@ impl Attempt {
 
     /// If the goal has been reached, stops the run where the harm is seen. Returns the goal's time, and the way on.
     fn finish(&mut self) -> Option<(Micros, Vec<Leg>)> {
-        let goal = stop_at_goal(&mut *self.run, self.system.round).then(|| self.run.status())?;
+        let step = goal_step(self.run(), self.round())?;
+        stop_at(&mut *self.run, step);
+        let goal = self.run.status();
         let (mut ahead, mut legs) = (self.round().evidence.map(|pattern| (self.clone(), pattern)), Vec::new());
         while let Some((copy, pattern)) = ahead.as_mut().filter(|_| legs.len() < EVIDENCE_LEGS_MAX) {
             let further = copy.legs_to_event();

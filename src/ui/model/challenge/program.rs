@@ -25,6 +25,10 @@ enum Cue {
 }
 
 impl Line {
+    pub const fn in_text(words: Words) -> Self {
+        Self { node: "", words, cue: None }
+    }
+
     pub const fn step(node: &'static str, words: Words, id: &'static str) -> Self {
         Self { node, words, cue: Some(Cue::Step(id)) }
     }

@@ -3,7 +3,7 @@
 use super::attempt::{self, Attempt};
 use super::events::{self, Event};
 use super::playback::Playback;
-use super::{Class, Patch, System, in_lang};
+use super::{Class, Patch, Round, System, in_lang};
 use crate::i18n::{Lang, say};
 use crate::lessons::Opening;
 use crate::session::{Outcome, Params, STEPS_MAX, Session};
@@ -61,6 +61,15 @@ fn repeat(attempt: &Attempt, system: System, settles_in: Micros, opening: &Openi
     (run, left_out > 0)
 }
 
+/// Takes a run back to where a round's harm is seen. `None` if there is no harm.
+fn stop_at_harm(run: &mut dyn Session, round: &Round) -> Option<()> {
+    let goal = attempt::goal_step(run, round)?;
+    let mut later = events::since(run, goal, &round.picture).into_iter();
+    let evidence = round.evidence.and_then(|pattern| later.find_map(|event| events::find(run, &[event], pattern)));
+    attempt::stop_at(run, evidence.map_or(goal, |event| event.step + 1));
+    Some(())
+}
+
 impl Replay {
     pub fn of(attempt: &Attempt, patch: &'static Patch, opening: &Opening) -> (Self, Playback) {
         let replay = Self::new(attempt, patch, opening);
@@ -70,7 +79,7 @@ impl Replay {
 
     fn new(attempt: &Attempt, patch: &'static Patch, opening: &Opening) -> Self {
         let broken = |system: System, mut run: Box<dyn Session>, attack| {
-            attempt::stop_at_goal(&mut *run, system.round).then(|| Self {
+            stop_at_harm(&mut *run, system.round).map(|()| Self {
                 patch,
                 system,
                 run,

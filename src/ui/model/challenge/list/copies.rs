@@ -4,78 +4,10 @@ use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
-use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, RECORD, Term};
+use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
 use kit::session::Returned;
-
-const MODULES: &str = "M1 M2 M3";
-
-pub static LOSE_ONE: Challenge = Challenge {
-    lesson: "primary-backup",
-    settings: "clients=1",
-    start: "0s latency all fixed 20ms\n500ms end",
-    title: ("Lose a write that was answered", "弄丢已答复的写入"),
-    program: &[],
-    terms: &[RECORD, HEARTBEAT, LOG],
-    first: Round {
-        task: "lose-one",
-        settings: "",
-        picture: Picture::new(
-            &["C1 L", "S1 S2"],
-            140.0,
-            &[PlateRows::of("S", &["log"]).with_role(), PlateRows::of_clients("C")],
-        ),
-        tools: &[
-            Tool::new(("Write x = 1", "写入 x = 1"), "request C1 put x 1"),
-            Tool::crash(("Crash a server", "让服务器崩溃"), "S1 S2"),
-        ],
-        pace: Pace::stopping_at(&[Pattern::ANSWER]),
-        best_moves: 2,
-        system: (
-            "The primary server puts a write in its log, answers “written”, and copies it to the backup later. If it falls silent, the view service names a new line-up, called a view.",
-            "主节点把写入记进日志，答复“已写入”，过后才复制给备节点。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
-        ),
-        goal: ("The new primary lacks an answered write", "新的主节点缺少一次已答复的写入"),
-        harm: harms::lost_write,
-        hints: [
-            ("For how long does only one server have the write?", "有多长时间只有一台服务器存着这次写入？"),
-            ("Write, and crash S1 as soon as it has answered. Then go on.", "写入，等 S1 一答复就让它崩溃。然后继续。"),
-        ],
-        near_miss: Some(NearMiss {
-            event: Pattern::note("appended").of("S2"),
-            why: (
-                "S2 has stored the write, so it no longer depends on S1.",
-                "S2 已经存下了这次写入，它不再只依赖 S1。",
-            ),
-        }),
-        evidence: None,
-        is_win: None,
-        flaw: (
-            "The primary said “written” while it had the only copy. The server that took over had never heard of the write.",
-            "主节点答复“已写入”时，只有它自己存着这次写入。接手的服务器从没听说过它。",
-        ),
-    },
-    remedy: (
-        "Answer only after the backup has the write too. Every write then takes longer.",
-        "等备节点也有了这次写入再答复。这样每次写入都会慢一些。",
-    ),
-    patches: &[Patch {
-        name: ("Waits for the backup", "等待备节点"),
-        settings: "wait=all",
-        program: &[],
-        event: Some(Pattern::note("appended").of("S2")),
-        settles_in: Micros::from_s(2),
-        class: Class::Holds {
-            known_as: None,
-            system: (
-                "The primary server answers a write only after the backup has it too. If it falls silent, the view service names a new line-up, called a view.",
-                "主节点要等备节点也有了写入才答复。如果它沉默了，视图服务就指定新的阵容，叫作视图。",
-            ),
-            price: ("Every write waits for a round trip to the backup.", "每次写入都要多等一次到备份的往返。"),
-        },
-    }],
-};
 
 pub static STALE_READ: Challenge = Challenge {
     lesson: "quorum-replication",
@@ -223,81 +155,6 @@ pub static BREAK_MACHINE: Challenge = Challenge {
             price: (
                 "Placing a key takes a little longer, since some places have to be skipped.",
                 "放置一个键要多花一点时间，因为有些位置必须跳过。",
-            ),
-        },
-    }],
-};
-
-pub static BREAK_SILENCE: Challenge = Challenge {
-    lesson: "voting",
-    settings: "",
-    start: "0s latency all fixed 20ms",
-    title: ("A majority of one", "一票的多数"),
-    program: &[],
-    terms: &[],
-    first: Round {
-        task: "break-silence",
-        settings: "",
-        picture: Picture::new(
-            &["C - V", MODULES],
-            112.0,
-            &[PlateRows::of("M", &["answer"]), PlateRows::of("V", &["output"]), PlateRows::of_clients("C")],
-        ),
-        tools: &[
-            Tool::new(("Ask for 7²", "计算 7²"), "request C compute 7"),
-            Tool::new(("Make one wrong", "让模块算错"), "lie {0} wrong")
-                .on(MODULES)
-                .repaired_by(("Repair {0}", "修好 {0}"), "lie {0} none"),
-            Tool::crash(("Crash a module", "让模块崩溃"), MODULES).at_once(2),
-        ],
-        pace: Pace::stopping_at(&[Pattern::ANSWER]),
-        best_moves: 4,
-        system: (
-            "Three computers, called modules, square the same number. The voter takes the majority of the answers that came.",
-            "三台计算机（叫作模块）计算同一个数的平方。表决器在收到的答案中取多数。",
-        ),
-        goal: ("The client gets a wrong result", "客户端得到错误的结果"),
-        harm: harms::wrong_result,
-        hints: [
-            ("When is a single answer a majority?", "什么时候一个答案就算多数？"),
-            (
-                "Make one module wrong, and crash the other two. Then ask.",
-                "让一个模块算错，再让另外两个崩溃。然后发起计算。",
-            ),
-        ],
-        near_miss: Some(NearMiss {
-            event: Pattern::note("no-majority"),
-            why: (
-                "The voter found no majority, so it gave no result at all.",
-                "表决器没有找到多数，所以没有给出任何结果。",
-            ),
-        }),
-        evidence: None,
-        is_win: None,
-        flaw: (
-            "The voter counted only the answers that came. With the other two modules silent, one wrong answer was a majority.",
-            "表决器只数收到的答案。另外两个模块一沉默，一个错误的答案就成了多数。",
-        ),
-    },
-    remedy: (
-        "Ask for a majority of all three modules, whether they answer or not. Without one, give no result.",
-        "要求全部三个模块中的多数，不管它们有没有答复。凑不够就不给结果。",
-    ),
-    patches: &[Patch {
-        name: ("Two of all three", "全部三个中的两个"),
-        settings: "variant=none",
-        program: &[],
-        event: Some(Pattern::note("no-majority")),
-        settles_in: Micros::from_s(1),
-        class: Class::Holds {
-            known_as: None,
-            system: (
-                "Three computers, called modules, square the same number. The voter gives a result only if two of them agree.",
-                "三台计算机（叫作模块）计算同一个数的平方。只有两个模块一致，表决器才给出结果。",
-            ),
-            price: (
-                "With two modules silent, the client gets no result, even if the third is right.",
-                "两个模块沉默时，即使第三个算对了，客户端也得不到结果。",
             ),
         },
     }],

@@ -168,9 +168,16 @@ pub fn unreadable_key(it: Reading) -> Harm {
 
 pub fn wrong_result(it: Reading) -> Harm {
     let requests = it.requests();
-    let result = requests.iter().rev().find_map(answer).unwrap_or("–");
-    Harm::new((it.lang.pick("7² is", "7² 等于"), 7 * 7), (it.lang.pick("the client got", "客户端得到"), result))
-        .parted_if(first_number(result).is_some_and(|number| number != 7 * 7), &["C"])
+    let asked = |request: &Operation| first_number(&request.asked).unwrap_or_default();
+    let is_wrong = |it: &&Operation| answer(it).and_then(first_number).is_some_and(|result| result != asked(it).pow(2));
+    let (wrong, answered) = (requests.iter().find(is_wrong), requests.iter().rfind(|it| answer(it).is_some()));
+    let shown = wrong.or(answered).or(requests.last());
+    let (number, result) = (shown.map_or(7, asked), shown.and_then(answer).unwrap_or("–"));
+    Harm::new(
+        (say!(it.lang, "{number}² is", "{number}² 等于"), number.pow(2)),
+        (it.lang.pick("the client got", "客户端得到"), result),
+    )
+    .parted_if(wrong.is_some(), &["C"])
 }
 
 pub fn frozen_banks(it: Reading) -> Harm {
@@ -191,6 +198,13 @@ pub fn frozen_banks(it: Reading) -> Harm {
         (lang.pick("both locked for", "两个账户已锁"), decimal(seconds, 1) + " s"),
     )
     .parted_if(it.is_solved, &["B1", "B2"])
+}
+
+pub fn lost_money(it: Reading) -> Harm {
+    let (lang, now) = (it.lang, it.nodes("B").iter().filter_map(|(id, _)| it.figure(*id, "balance")).sum::<i64>());
+    let booked: i64 = it.notes("booked").iter().map(|note| note.number("amount")).sum();
+    Harm::new((lang.pick("the banks had", "两家银行原有"), now - booked), (lang.pick("they have", "现在有"), now))
+        .parted_if(it.is_solved, &["B1", "B2"])
 }
 
 pub fn skipped_record(it: Reading) -> Harm {
@@ -220,17 +234,21 @@ pub fn old_token(it: Reading) -> Harm {
     let (number, token) = writes.last().map_or((0, 0), |note| (note.number("new"), note.number("token")));
     let newest = it.notes("issued").iter().map(|note| note.number("token")).max().unwrap_or_default();
     // The storage may have seen the newer token only in a read, and then no addition is lost yet.
-    match it.is_solved && number == writes.len() as i64 {
-        true => Harm::new(
-            (lang.pick("the newest token", "最新的令牌"), newest),
-            (lang.pick("written with token", "写入所带的令牌"), token),
-        ),
-        false => Harm::new(
-            (lang.pick("times 1 was added", "加 1 的次数"), writes.len()),
-            (lang.pick("the number", "数值"), number),
-        ),
+    if !it.is_solved || number != writes.len() as i64 {
+        return lost_update(it);
     }
-    .parted_if(it.is_solved, &["S"])
+    Harm::new(
+        (lang.pick("the newest token", "最新的令牌"), newest),
+        (lang.pick("written with token", "写入所带的令牌"), token),
+    )
+    .parted_if(true, &["S"])
+}
+
+pub fn lost_update(it: Reading) -> Harm {
+    let (lang, writes) = (it.lang, it.notes("wrote"));
+    let number = writes.last().map_or(0, |note| note.number("new"));
+    Harm::new((lang.pick("times 1 was added", "加 1 的次数"), writes.len()), (lang.pick("the number", "数值"), number))
+        .parted_if(it.is_solved, &["S"])
 }
 
 pub fn two_primaries(it: Reading) -> Harm {

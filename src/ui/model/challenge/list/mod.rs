@@ -1,12 +1,19 @@
 //! The twenty challenges, in five groups.
 
 mod back_ends;
+mod backup;
+mod banks;
+mod cache;
 mod copies;
+mod election;
 mod harms;
 mod in_charge;
+mod lock;
+mod paxos;
 mod payment;
 mod silence;
 mod timing;
+mod voter;
 
 use super::progress::Progress;
 use super::{Challenge, Words};
@@ -23,16 +30,16 @@ pub static GROUPS: [(Words, &[&Challenge]); 5] = [
     ),
     (
         ("Copies disagree", "副本不一致"),
-        &[&copies::LOSE_ONE, &copies::STALE_READ, &copies::BREAK_MACHINE, &copies::BREAK_SILENCE],
+        &[&backup::LOSE_ONE, &copies::STALE_READ, &copies::BREAK_MACHINE, &voter::BREAK_SILENCE],
     ),
-    (("The worst moment", "最糟的时机"), &[&timing::BLOCK, &timing::SKIP, &timing::EARLY_DELETE, &timing::BREAK_TOKEN]),
+    (("The worst moment", "最糟的时机"), &[&banks::BLOCK, &timing::SKIP, &cache::EARLY_DELETE, &lock::BREAK_TOKEN]),
     (
         ("Who is in charge?", "谁说了算？"),
         &[
             &in_charge::BREAK_ALONE,
             &in_charge::TWO_LEADERS,
-            &in_charge::BREAK_LOG,
-            &in_charge::BREAK_QUORUMS,
+            &election::BREAK_LOG,
+            &paxos::BREAK_QUORUMS,
             &in_charge::BREAK_VOTE,
         ],
     ),

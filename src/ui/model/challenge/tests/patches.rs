@@ -132,7 +132,7 @@ fn a_search_with_a_rounds_tools_breaks_its_system_and_never_the_fix() {
 }
 
 /// Whether mindless play must lose it. Where no patch holds, a simple attack is the point.
-fn takes_thought(system: System) -> bool {
+pub(super) fn takes_thought(system: System) -> bool {
     system.patch.is_some() && system.challenge.fix().is_some()
 }
 

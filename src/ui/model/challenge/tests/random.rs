@@ -20,12 +20,12 @@ const CAN_BREAK_FIX: &str = "captured";
 fn needed_acts(system: System) -> &'static [&'static str] {
     match name(system).rsplit(['/', '+']).next().unwrap() {
         "charged-twice" => &["drop"],
-        "false-alarm" | "break-token" => &["pause"],
+        "false-alarm" | "break-token" | "writes-only" => &["pause"],
         "lww" | "overdraw" => &["request C1", "request C2"],
         "captured" => &["quick-error"],
         "break-silence" => &["wrong", "crash"],
         "break-alone" | "two-leaders" | "break-quorums" => &["partition"],
-        "break-vote" | "storm" | "key-in-memory" => &["restart"],
+        "break-vote" | "storm" | "key-in-memory" | "promise-in-memory" => &["restart"],
         _ => &[],
     }
 }

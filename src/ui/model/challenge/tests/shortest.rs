@@ -1,5 +1,6 @@
 //! Searches for a solution with fewer moves than the best known.
 
+use super::patches::takes_thought;
 use super::{begin, name, named, rounds};
 use crate::i18n::Lang;
 use crate::ui::model::challenge::attempt::Attempt;
@@ -8,8 +9,8 @@ use std::collections::BTreeSet;
 /// How many events may pass before a move, and after the last one.
 const EVENTS_BEFORE_MOVE: usize = 12;
 const EVENTS_AT_END: usize = 24;
-/// With more moves, the search would take too long.
-const MOVES_MAX: usize = 3;
+/// The most moves that are searched, in a simple round and in one that takes thought. More would take too long.
+const MOVES_MAX: [usize; 2] = [3, 2];
 
 /// The presses that solve it with at most `moves` more. `seen` has the moments that were searched already.
 fn solution(mut attempt: Attempt, moves: usize, seen: &mut BTreeSet<(u64, u64)>) -> Option<String> {
@@ -40,7 +41,8 @@ fn solution(mut attempt: Attempt, moves: usize, seen: &mut BTreeSet<(u64, u64)>)
 #[test]
 fn no_challenge_is_solved_in_fewer_moves_than_its_best_known() {
     for system in rounds() {
-        let shorter = solution(begin(system), MOVES_MAX.min(system.round.best_moves - 1), &mut BTreeSet::new());
+        let moves_max = MOVES_MAX[usize::from(takes_thought(system))];
+        let shorter = solution(begin(system), moves_max.min(system.round.best_moves - 1), &mut BTreeSet::new());
         assert_eq!(shorter, None, "{}", name(system));
     }
 }
