@@ -43,12 +43,9 @@ fn the_reference_of_commands_is_their_help() {
 
 #[test]
 fn the_guide_for_learners_lists_what_each_lesson_has() {
-    // This file has a solved run of each challenge, in their order.
-    let links = include_str!("../../src/ui/model/challenge/tests/links.txt");
-    let mut challenges = Vec::new();
-    for link in links.lines() {
-        kit::add_once(&mut challenges, link.split('?').next().unwrap());
-    }
+    // This file has an unindented line for each round, in the order of the list. Those of later rounds have a `+`.
+    let recorded = include_str!("../../src/ui/model/challenge/tests/recorded.txt");
+    let challenges = Vec::from_iter(recorded.lines().filter(|line| !line.starts_with(' ') && !line.contains('+')));
     for (path, lang, head) in [
         ("docs/learning.md", Lang::En, "| lesson | stories | tasks | practice | challenges |"),
         ("docs/zh-CN/learning.md", Lang::Zh, "| 课 | 故事 | 任务 | 练习 | 挑战 |"),
@@ -58,7 +55,7 @@ fn the_guide_for_learners_lists_what_each_lesson_has() {
             let (stories, tasks) = (lessons::stories(id).len(), (entry.tasks)().len());
             let has_practice = run_with_stdin(program().args(["questions", id]), b"").status.success();
             let practice = if has_practice { lang.pick("yes", "有") } else { "" };
-            let own = challenges.iter().zip(1..).filter(|(link, _)| link.split('/').nth(2) == Some(id));
+            let own = challenges.iter().zip(1..).filter(|(challenge, _)| challenge.split('/').next() == Some(id));
             let numbers = Vec::from_iter(own.map(|(_, number)| format!("#{number}"))).join(lang.pick(", ", "、"));
             format!("| {title} | {stories} | {tasks} | {practice} | {numbers} |\n")
         };

@@ -1,4 +1,4 @@
-// The challenges. Native tests play all twenty; these cover what only the page does.
+// The challenges. Native tests play every round; these cover what only the page does.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -115,7 +115,7 @@ export default {
     await visit.follow(SOLVED.at(-1));
     await page.getByRole('link', { name: 'Write one in Python' }).waitFor();
     await visit.follow('#/challenges');
-    await page.getByText('0 of 20 solved').waitFor();
+    await page.getByText('0 of 21 solved').waitFor();
   },
 
   async 'a damaged address gets a message'(visits) {

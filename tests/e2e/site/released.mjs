@@ -33,7 +33,7 @@ export default {
     const local = await sample('storage-0.1.8.json');
     const watched = (page) => page.addInitScript((local) => void Object.assign(localStorage, local), local);
     const { page } = await visits.visit({ ...LAPTOP, calm: true, path: '#/challenges', watched });
-    await page.getByText('2 of 20 solved').waitFor();
+    await page.getByText('2 of 21 solved').waitFor();
     assert.match(await page.innerText('[data-solved]'), /Charge a customer twice.*2 moves ★/s);
   },
 };

@@ -229,7 +229,8 @@ impl Attempt {
         let miss = self.round().near_miss.as_ref().filter(|_| self.system.id().is_some() && !self.is_solved())?;
         let before = self.marks.iter().rfind(|mark| mark.move_count < self.moves.len())?;
         let events = events::since(self.run(), before.step, &self.round().picture);
-        events::find(self.run(), &events, miss.event).map(|_| miss.why)
+        let solves_task = self.run.tasks().iter().any(|it| it.id == self.round().task && it.solved.is_some());
+        (solves_task || events::find(self.run(), &events, miss.event).is_some()).then_some(miss.why)
     }
 
     /// When the next event comes unless the learner makes a move, after the times of the losses on the way there. A

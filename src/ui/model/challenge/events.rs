@@ -81,6 +81,7 @@ pub struct Pattern {
 
 #[derive(Copy, Clone)]
 enum What {
+    Nothing,
     /// Its name, and a part of its values in JSON.
     Note(&'static str, &'static str),
     /// Any message is sent.
@@ -92,6 +93,7 @@ enum What {
 }
 
 impl Pattern {
+    pub const NONE: Self = Self { what: What::Nothing, node: "" };
     pub const SENDING: Self = Self { what: What::Sending, node: "" };
     pub const ANSWER: Self = Self::answer(None);
 

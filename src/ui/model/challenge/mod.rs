@@ -143,7 +143,7 @@ impl Pace {
 /// A likely try that does not count.
 #[derive(Copy, Clone)]
 pub struct NearMiss {
-    /// The event that gives it away.
+    /// The event that gives it away. So does solving the task without a win: see [`Round::is_win`].
     pub event: Pattern,
     pub why: Words,
 }

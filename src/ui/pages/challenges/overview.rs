@@ -25,7 +25,7 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
         <Shell class="challenges">
             if let Some(warning) = warning { <p class="notice notice--bad" role="alert">{ warning }</p> }
             <header>
-                <h1>{ lang.pick("Twenty ways to break it", "弄坏它的二十种方法") }</h1>
+                <h1>{ lang.pick("Break it, and then repair it", "先弄坏它，再修好它") }</h1>
                 <p>{ say!(lang, "{solved} of {count} solved. Each takes a few minutes, and needs no course.",
                     "已完成 {solved}/{count}。每个只要几分钟，不需要先上课。") }</p>
             </header>

@@ -22,6 +22,7 @@ pub const RAFT: Picture = Picture::new(
     &[PlateRows::of("S", &["term", "log"]).with_role(), PlateRows::of_clients("C")],
 );
 pub const WRITE: Tool = Tool::new(("Write x = 1", "写入 x = 1"), "request C1 put x 1");
+pub const WRITE_Y: Tool = Tool::new(("Write y = 2", "写入 y = 2"), "request C2 put y 2");
 pub const CRASH: Tool = Tool::crash(("Crash a server", "让服务器崩溃"), SERVERS);
 pub const RAFT_TERMS: &[Term] = &[
     Term::new(
@@ -47,7 +48,7 @@ const VOTE: Line = Line::in_text(("in each term, vote for the first that asks", 
 
 /// Whether, at a step, a leader's log lacks a value that another server has committed. The task also counts a leader
 /// that only lacks an entry, although a client has sent it the same write again.
-pub fn lacks_other_write(run: &dyn Session, step: u32) -> bool {
+fn lacks_other_write(run: &dyn Session, step: u32) -> bool {
     let Some(mut then) = run.fork() else { return false };
     then.seek(step);
     let log = |id| {
@@ -95,7 +96,7 @@ const FIRST: Round = Round {
     ),
 };
 
-const AS_LONG: Round = Round {
+pub const AS_LONG: Round = Round {
     settings: "clients=2",
     picture: Picture::new(
         &["C1 S1 C2", "S2 - S3"],
@@ -104,7 +105,7 @@ const AS_LONG: Round = Round {
     ),
     tools: &[
         WRITE,
-        Tool::new(("Write y = 2", "写入 y = 2"), "request C2 put y 2"),
+        WRITE_Y,
         CUT_OFF,
         Tool::new(("Start an election", "发起选举"), "fire {0} election timeout").on(SERVERS),
     ],
@@ -129,7 +130,13 @@ const AS_LONG: Round = Round {
             "写入 x，等 S1 一记下就隔离它。让新的领导者提交 y。然后改为隔离这个领导者，等 S1 成为跟随者，就在 S1 发起选举。",
         ),
     ],
-    near_miss: None,
+    near_miss: Some(NearMiss {
+        event: Pattern::NONE,
+        why: (
+            "The leader lacked a committed entry, but a client had sent it the same write, so no value is lost. Undo, or start again.",
+            "领导者缺少一个已提交的条目，但客户端给它发过同样的写入，所以没有丢失任何值。请撤销或重新开始。",
+        ),
+    }),
     is_win: Some(lacks_other_write),
     flaw: (
         "The winner's log was long enough, but it ended in a write of an old term that was never committed. Length does not show which log has the committed writes.",

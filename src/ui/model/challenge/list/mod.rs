@@ -1,4 +1,4 @@
-//! The twenty challenges, in five groups.
+//! The challenges, in four groups.
 
 mod back_ends;
 mod backup;
@@ -6,6 +6,7 @@ mod banks;
 mod cache;
 mod copies;
 mod election;
+mod figure_8;
 mod harms;
 mod in_charge;
 mod lock;
@@ -18,29 +19,37 @@ mod voter;
 use super::progress::Progress;
 use super::{Challenge, Words};
 
-/// Each group's title and challenges, in order.
-pub static GROUPS: [(Words, &[&Challenge]); 5] = [
-    (
-        ("Silence tells you nothing", "沉默说明不了什么"),
-        &[&payment::CHARGED_TWICE, &silence::FAILED_BUT_CHARGED, &silence::FALSE_ALARM],
-    ),
+/// Each group's title and challenges, in order. Each group takes more moves than the one before.
+pub static GROUPS: [(Words, &[&Challenge]); 4] = [
     (
         ("Ordinary back ends", "普通的后端"),
-        &[&back_ends::LWW, &back_ends::OVERDRAW, &back_ends::CAPTURED, &back_ends::STORM],
+        &[
+            &payment::CHARGED_TWICE,
+            &silence::FAILED_BUT_CHARGED,
+            &timing::SKIP,
+            &back_ends::CAPTURED,
+            &back_ends::OVERDRAW,
+            &silence::FALSE_ALARM,
+            &back_ends::STORM,
+        ],
     ),
     (
         ("Copies disagree", "副本不一致"),
-        &[&backup::LOSE_ONE, &copies::STALE_READ, &copies::BREAK_MACHINE, &voter::BREAK_SILENCE],
+        &[&copies::BREAK_MACHINE, &back_ends::LWW, &backup::LOSE_ONE, &copies::STALE_READ],
     ),
-    (("The worst moment", "最糟的时机"), &[&banks::BLOCK, &timing::SKIP, &cache::EARLY_DELETE, &lock::BREAK_TOKEN]),
+    (
+        ("The worst moment", "最糟的时机"),
+        &[&banks::BLOCK, &voter::BREAK_SILENCE, &cache::EARLY_DELETE, &lock::BREAK_TOKEN],
+    ),
     (
         ("Who is in charge?", "谁说了算？"),
         &[
             &in_charge::BREAK_ALONE,
             &in_charge::TWO_LEADERS,
-            &election::BREAK_LOG,
-            &paxos::BREAK_QUORUMS,
             &in_charge::BREAK_VOTE,
+            &paxos::BREAK_QUORUMS,
+            &election::BREAK_LOG,
+            &figure_8::FIGURE_8,
         ],
     ),
 ];

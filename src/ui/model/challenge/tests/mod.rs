@@ -102,7 +102,7 @@ fn solved(system: System) -> Attempt {
 
 #[test]
 fn the_best_known_solution_wins_and_playing_on_without_a_move_does_not() {
-    assert_eq!(list::all().count(), 20);
+    assert_eq!(list::all().count(), 21);
     for system in rounds() {
         let (attempt, id) = (solved(system), name(system));
         assert_eq!((attempt.is_solved(), attempt.move_count()), (true, system.round.best_moves), "{id}");
@@ -174,14 +174,22 @@ fn harm_line(system: System, run: &dyn Session) -> String {
 }
 
 #[test]
-fn the_best_solutions_wait_at_most_60_times_in_all() {
+fn the_best_solutions_of_the_first_twenty_wait_at_most_60_times_in_all() {
     let mut waits = 0;
-    for system in list::all().map(Challenge::unpatched) {
+    for system in list::all().take(20).map(Challenge::unpatched) {
         play(&mut begin(system), scripts(system).0, &mut |_, press, _| {
             waits += usize::from(["go", "step"].contains(&press));
         });
     }
     assert!((20..=60).contains(&waits), "{waits}");
+}
+
+#[test]
+fn each_group_takes_more_moves_than_the_one_before_and_the_last_challenge_most() {
+    let hardest = |challenge: &'static Challenge| challenge.rounds().map(|it| it.round.best_moves).max().unwrap();
+    let means = list::GROUPS.map(|(_, group)| group.iter().map(|it| hardest(it)).sum::<usize>() * 100 / group.len());
+    assert!(means.is_sorted_by(|easier, harder| easier < harder), "{means:?}");
+    assert!(list::all().max_by_key(|it| hardest(it)) == Some(named("break-commit").challenge));
 }
 
 #[test]

@@ -133,7 +133,7 @@ fn a_search_with_a_rounds_tools_breaks_its_system_and_never_the_fix() {
 
 /// Whether mindless play must lose it. Where no patch holds, a simple attack is the point.
 pub(super) fn takes_thought(system: System) -> bool {
-    system.patch.is_some() && system.challenge.fix().is_some()
+    system.patch.is_some() && system.challenge.fix().is_some() || list::all().last() == Some(system.challenge)
 }
 
 /// Uses each tool once, on its first target and with two presses of *Go on* after it, and then goes on.
@@ -164,7 +164,7 @@ fn is_won_at_random(mut attempt: Attempt, seed: u64) -> bool {
 }
 
 #[test]
-fn mindless_play_loses_the_later_rounds_and_wins_an_easy_one() {
+fn mindless_play_loses_the_later_rounds_and_the_last_challenge_and_wins_an_easy_one() {
     const TRIES: u64 = 200;
     let play = |system| {
         let start = begin(system);
