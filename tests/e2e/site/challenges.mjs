@@ -99,23 +99,47 @@ export default {
     await page.getByRole('alert').filter({ hasText: '拒绝保存' }).waitFor();
   },
 
-  async 'a small phone shows the stage, the harm, the goal and at most 11 controls of each, and a shared solution solves nothing'(visits) {
+  async 'a small phone shows the stage, the harm, the goal and at most 11 controls of each round, and a shared solution solves nothing'(visits) {
     const visit = await visits.visit({ ...PHONE, height: 664, calm: true, path: '#/challenges' });
     const { page } = visit;
     for (const hash of SOLVED) {
       await visit.follow(hash);
-      await heading(page, 'Solved');
-      await visit.button('Try it yourself').press('Enter');
-      await page.locator('[data-role=goal]').waitFor();
+      await page.getByText('Somebody did it in').waitFor();
       for (const part of ['.challenge > .stage', '[data-role=harm]', '[data-role=goal]', '.challenge__tools .btn', FORWARD]) {
         assert.ok(await visit.inView(part), `${hash}: ${part}`);
       }
       assert.ok((await controlCount(page)) <= CONTROLS_MAX, hash);
     }
-    await visit.follow(SOLVED.at(-1));
-    await page.getByRole('link', { name: 'Write one in Python' }).waitFor();
     await visit.follow('#/challenges');
     await page.getByText('0 of 21 solved').waitFor();
+  },
+
+  async 'a dare opens the unsolved round, the run of its sender comes after the win, and the last page counts the rounds'(visits) {
+    const visit = await visits.visit({ ...LAPTOP, calm: true, path: SOLVED[0].replace('?run=', '?dare=') });
+    const { page } = visit;
+    const press = async (...names) => {
+      for (const name of names) {
+        await visit.button(name).first().press('Enter');
+        await visit.rendered();
+      }
+    };
+    await visit.context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    await heading(page, 'Charge a customer twice');
+    await press('Pay 5', 'Go on');
+    await page.reload();
+    await page.getByText('Somebody did it in 2 moves. Can you?').waitFor();
+    await press('Drop a message…');
+    await page.keyboard.press('Enter');
+    await press('Go on', 'Go on');
+    assert.match(await page.innerText('.challenge__score'), /The sender took 2\./);
+    await press("Watch the sender's run");
+    assert.match(await page.innerText('.challenge__moves'), /Pay 5\s+Drop a message: /);
+    await press('Back to mine', 'Dare somebody');
+    assert.match(await page.evaluate(() => navigator.clipboard.readText()), /#\/challenges\/retry\/charged-twice\?dare=2\./);
+    await visit.follow('#/challenges/end');
+    await heading(page, 'You won 1 of 30 rounds');
+    assert.equal(await page.getByRole('link', { name: /Duplicate request.*rounds won: 1 of 2/ }).count(), 1);
+    assert.deepEqual(await findings(page), []);
   },
 
   async 'a damaged address gets a message'(visits) {

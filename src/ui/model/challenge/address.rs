@@ -1,17 +1,36 @@
-//! The addresses of challenges: `#/challenges`, and `#/challenges/LESSON/TASK` with an optional `?run=`.
+//! The addresses of challenges: `#/challenges`, `#/challenges/end`, and `#/challenges/LESSON/TASK` with optional links.
 
 use super::Challenge;
 use super::list;
 use super::progress::Progress;
 use crate::homework::query::{unstuck, value};
-use crate::ui::model::route::{CHALLENGES, NEXT_CHALLENGE};
+use crate::ui::model::route::{CHALLENGES, NEXT_CHALLENGE, challenge_hash};
+
+/// In the place of a challenge's id, the last page.
+pub const END: &str = "end";
 
 pub enum Asked<'a> {
     List,
-    /// With the link of a run, if the address has one.
-    Challenge(&'static Challenge, Option<&'a str>),
+    End,
+    Challenge(&'static Challenge, Links<&'a str>),
     /// The name of a challenge that does not exist.
     Unknown(&'a str),
+}
+
+/// The runs in a challenge's address.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Links<T> {
+    /// The reader's own.
+    pub run: Option<T>,
+    /// Somebody's solution, which the reader is dared to match.
+    pub dare: Option<T>,
+}
+
+impl Links<&str> {
+    pub fn hash(&self, challenge: &Challenge) -> String {
+        let (hash, separator) = (challenge_hash(&challenge.id(), self.run), if self.run.is_some() { '&' } else { '?' });
+        hash + &self.dare.map(|dare| format!("{separator}dare={dare}")).unwrap_or_default()
+    }
 }
 
 pub fn parse<'a>(hash: &'a str, progress: &Progress) -> Asked<'a> {
@@ -19,11 +38,12 @@ pub fn parse<'a>(hash: &'a str, progress: &Progress) -> Asked<'a> {
     let id = path.strip_prefix(CHALLENGES).unwrap_or_default().trim_matches('/');
     let (lesson, task) = id.split_once('/').unwrap_or((id, ""));
     match list::all().find(|it| (it.lesson, it.first.task) == (lesson, unstuck(task))) {
-        Some(challenge) => Asked::Challenge(challenge, value(query, "run")),
-        None if unstuck(id) == NEXT_CHALLENGE => {
-            list::unsolved(progress).map_or(Asked::List, |it| Asked::Challenge(it, None))
-        }
-        None if unstuck(id).is_empty() => Asked::List,
-        None => Asked::Unknown(id),
+        Some(challenge) => Asked::Challenge(challenge, Links { run: value(query, "run"), dare: value(query, "dare") }),
+        None => match unstuck(id) {
+            NEXT_CHALLENGE => list::unsolved(progress).map_or(Asked::End, |it| Asked::Challenge(it, Links::default())),
+            END => Asked::End,
+            "" => Asked::List,
+            _ => Asked::Unknown(id),
+        },
     }
 }

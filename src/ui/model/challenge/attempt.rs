@@ -168,12 +168,35 @@ impl Attempt {
         self.moves.len()
     }
 
+    /// Each move in the words of its button.
+    pub fn titles_of_moves(&self, lang: Lang) -> Vec<String> {
+        let mut copy = self.clone();
+        let mut titles = Vec::new();
+        while copy.can_undo() {
+            let last = copy.moves.last().cloned();
+            let count = copy.move_count();
+            copy.undo();
+            let buttons = if copy.move_count() < count { copy.buttons(lang) } else { Vec::new() };
+            let title = |it: &ToolButton| {
+                Some(it.title_of(it.offers.iter().find(|offer| Some(&offer.what) == last.as_ref())?, lang))
+            };
+            titles.extend(buttons.iter().find_map(title));
+        }
+        titles.reverse();
+        titles
+    }
+
     pub fn is_solved(&self) -> bool {
         goal_step(self.run(), self.round()).is_some()
     }
 
     pub fn can_undo(&self) -> bool {
         self.marks.len() > 1
+    }
+
+    /// Shows all of it again.
+    pub fn playback(&self) -> Playback {
+        Playback::of_run(self.run(), self.start_at(), self.round())
     }
 
     pub(super) fn start_at(&self) -> Micros {

@@ -5,6 +5,7 @@
 
 pub mod address;
 pub mod attempt;
+pub mod dare;
 mod events;
 pub mod harm;
 pub mod list;
@@ -45,6 +46,9 @@ pub struct Challenge {
     /// The script that has run before the first move.
     pub start: &'static str,
     pub title: Words,
+    /// What the trade calls its flaw, and what to remember of it.
+    pub known_as: Words,
+    pub moral: Words,
     pub program: &'static [Line],
     /// The terms of its events that no other text defines. Those that come first are shown first.
     pub terms: &'static [Term],

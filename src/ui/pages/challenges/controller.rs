@@ -8,7 +8,9 @@ use crate::ui::browser::animation::{FRAME_MS_MAX, Frames, reduced_motion};
 use crate::ui::browser::focus::{bring, come_to, find};
 use crate::ui::browser::settings::Prefs;
 use crate::ui::browser::site_url;
+use crate::ui::model::challenge::address::Links;
 use crate::ui::model::challenge::attempt::{Attempt, Refusal};
+use crate::ui::model::challenge::dare::Beginning;
 use crate::ui::model::challenge::harm::Harm;
 use crate::ui::model::challenge::names::PlainNames;
 use crate::ui::model::challenge::picture::on_stage;
@@ -17,7 +19,6 @@ use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::replay::Replay;
 use crate::ui::model::challenge::tools::Offer;
 use crate::ui::model::challenge::{Challenge, Patch, System};
-use crate::ui::model::route::challenge_hash;
 use crate::ui::site::challenge_progress::{progress, record};
 use crate::ui::stage::{Painter, Pick};
 use kit::board::Staging;
@@ -35,8 +36,8 @@ const HEADING: &str = ".challenge h1";
 pub struct Props {
     pub challenge: &'static Challenge,
     pub opening: &'static Opening,
-    /// The run to begin with.
-    pub link: Option<String>,
+    /// The runs to begin with.
+    pub links: Links<String>,
     pub prefs: Prefs,
 }
 
@@ -65,6 +66,7 @@ pub enum Msg {
     Begin(System),
     ListPatches,
     Replay(&'static Patch),
+    WatchDare,
     /// Back to the attempt.
     Back,
 }
@@ -82,6 +84,8 @@ pub enum View {
     Attempt,
     Patches,
     Replay(Replay),
+    /// The run of whoever sent the dare.
+    Dare,
 }
 
 pub struct Controller {
@@ -99,8 +103,8 @@ pub struct Controller {
     /// Changes with each early press, so that the buttons begin to wait again.
     pub is_odd_wait: bool,
     pub warning: Option<Warning>,
-    /// False for a solution that came with a link, unless this reader has solved the challenge.
-    pub is_own: bool,
+    /// The solution that came with the address.
+    pub dare: Option<Attempt>,
     pub staging: Rc<Staging>,
     pub harm: Harm,
     pub names: PlainNames,
@@ -119,11 +123,11 @@ impl Component for Controller {
 
     fn create(ctx: &Context<Self>) -> Self {
         let (&Props { challenge, opening, .. }, scope) = (ctx.props(), ctx.link().clone());
-        let shared = ctx.props().link.as_ref().map(|link| Attempt::of_link(challenge, link, opening));
-        let warning = shared.as_ref().and_then(|it| it.as_ref().err()).map(|refusal| Warning::Link(*refusal));
-        let attempt = shared.and_then(Result::ok).unwrap_or_else(|| Attempt::new(challenge.unpatched(), opening));
+        let links = Links { run: ctx.props().links.run.as_deref(), dare: ctx.props().links.dare.as_deref() };
+        let Beginning { attempt, dare, refusal } = Beginning::of(challenge, &links, &progress(), opening);
+        let warning = refusal.map(Warning::Link);
         let mut page = Self {
-            is_own: !attempt.is_solved() || attempt.system.id().is_none_or(|id| progress().moves(&id).is_some()),
+            dare,
             names: PlainNames::default(),
             harm: Harm::default(),
             attempt,
@@ -161,7 +165,7 @@ impl Component for Controller {
             Msg::Frame(frame_ms) => return self.frame(frame_ms, lang),
             Msg::EarlyPress => self.is_odd_wait = !self.is_odd_wait,
             // A press during the last playback only ends it, since the ending has not been seen yet.
-            _ if self.playback.is_some() && self.attempt.is_solved() => self.stop(),
+            _ if self.playback.is_some() && self.shown_attempt().is_solved() => self.stop(),
             msg => {
                 self.stop();
                 self.press(msg, ctx.props().opening, lang);
@@ -196,7 +200,7 @@ impl Controller {
     fn press(&mut self, msg: Msg, opening: &Opening, lang: Lang) {
         let was_choosing = !core::mem::take(&mut self.choices).is_empty();
         self.warning = None;
-        let turns_page = matches!(msg, Msg::Begin(_) | Msg::ListPatches | Msg::Replay(_) | Msg::Back);
+        let turns_page = matches!(msg, Msg::Begin(_) | Msg::ListPatches | Msg::Replay(_) | Msg::WatchDare | Msg::Back);
         self.focus = turns_page.then_some(HEADING).or(was_choosing.then_some(FORWARD));
         match msg {
             Msg::Frame(_) | Msg::EarlyPress | Msg::Cancel => {}
@@ -204,7 +208,7 @@ impl Controller {
                 button if button.asks_target => self.choose(button.label, button.offers),
                 button => button.offers.first().into_iter().for_each(|offer| self.make(offer)),
             },
-            Msg::Pick(_) if self.attempt.is_solved() => {}
+            Msg::Pick(_) if self.shown_attempt().is_solved() => {}
             Msg::Pick(pick) => self.choose(String::new(), self.offers_on(pick, lang)),
             Msg::Make(offer) => self.make(&offer),
             Msg::GoOn => {
@@ -227,7 +231,7 @@ impl Controller {
                 if system != self.attempt.system {
                     self.hint_count = 0;
                 }
-                (self.attempt, self.is_own) = (Attempt::new(system, opening), true);
+                self.attempt = Attempt::new(system, opening);
                 self.jump_to(View::Attempt);
             }
             Msg::ListPatches => self.jump_to(View::Patches),
@@ -237,6 +241,12 @@ impl Controller {
                 self.tried.push(patch);
                 self.jump_to(View::Replay(replay));
                 self.start(playback);
+            }
+            Msg::WatchDare => {
+                self.jump_to(View::Dare);
+                if let Some(dare) = &self.dare {
+                    self.start(dare.playback());
+                }
             }
             Msg::Back => self.jump_to(View::Attempt),
         }
@@ -290,7 +300,7 @@ impl Controller {
 
     fn stop(&mut self) {
         self.frames.stop();
-        if self.playback.take().is_some() && self.attempt.is_solved() {
+        if self.playback.take().is_some() && self.shown_attempt().is_solved() {
             self.focus = Some(HEADING);
         }
     }
@@ -320,15 +330,25 @@ impl Controller {
         if let View::Replay(replay) = &self.view { Some(replay) } else { None }
     }
 
+    /// The reader's attempt, unless they are watching the sender's.
+    pub fn shown_attempt(&self) -> &Attempt {
+        self.dare.as_ref().filter(|_| matches!(self.view, View::Dare)).unwrap_or(&self.attempt)
+    }
+
+    /// The dare, if it is for the round that is played.
+    pub fn open_dare(&self) -> Option<&Attempt> {
+        self.dare.as_ref().filter(|dare| dare.system == self.attempt.system)
+    }
+
     /// The run that the stage shows.
     pub fn shown(&self) -> &dyn Session {
         let playing = self.playback.as_ref().map(|playback| &*playback.run);
-        playing.or(self.replay().map(|replay| &*replay.run)).unwrap_or(self.attempt.run())
+        playing.or(self.replay().map(|replay| &*replay.run)).unwrap_or(self.shown_attempt().run())
     }
 
     /// The system of that run.
     pub fn system(&self) -> System {
-        self.replay().map_or(self.attempt.system, |replay| replay.system)
+        self.replay().map_or(self.shown_attempt().system, |replay| replay.system)
     }
 
     fn draw(&mut self, lang: Lang) {
@@ -348,6 +368,7 @@ impl Controller {
 
     /// A reload goes on with the same run.
     fn keep_address(&self) {
-        site_url::replace(&challenge_hash(&self.attempt.system.challenge.id(), self.link().as_deref()));
+        let (run, dare) = (self.link(), self.dare.as_ref().and_then(|dare| dare.run().link().ok()));
+        site_url::replace(&Links { run: run.as_deref(), dare: dare.as_deref() }.hash(self.attempt.system.challenge));
     }
 }

@@ -1,13 +1,14 @@
 //! What a won round says: the flaw, and where to go from there.
 
 use super::controller::{Controller, Msg};
-use super::overview::{afterwards, move_count};
+use super::overview::move_count;
 use super::view::button;
 use crate::i18n::{Lang, say};
 use crate::lessons::{FAMOUS, MORE_FAMOUS};
 use crate::ui::browser::site_url;
+use crate::ui::model::challenge::address::{END, Links};
 use crate::ui::model::challenge::{in_lang, list};
-use crate::ui::model::route::{CHALLENGES, LessonRoute, challenge_hash};
+use crate::ui::model::route::{LessonRoute, challenge_hash};
 use crate::ui::site::challenge_progress::progress;
 use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -43,10 +44,6 @@ impl Controller {
             _ if system.id().is_none() => {
                 button_row(action("attack", "btn", lang.pick("Once more", "再来一次"), Msg::Begin(system), ctx), next())
             }
-            _ if !self.is_own => button_row(
-                skip(),
-                action("own", PRIMARY, lang.pick("Try it yourself", "自己试试"), Msg::Begin(system), ctx),
-            ),
             [] => button_row(Html::default(), next()),
             [fix] => {
                 let label = lang.pick("Try my moves on the fix", "在修复后的系统上重放");
@@ -64,23 +61,39 @@ impl Controller {
             <>
                 { self.score(ctx) }
                 if system.id().is_some() {
-                    <p>{ self.plain(system.round.flaw, lang) }</p>
+                    <p>
+                        if system.patch.is_none() { <b>{ say!(lang, "{}. ", "{}。", in_lang(challenge.known_as, lang)) }</b> }
+                        { self.plain(system.round.flaw, lang) }
+                    </p>
                     if !challenge.offers_choice() || is_beyond_repair { { self.remedy(lang) } }
                 } else {
                     <p>{ lang.pick("This fix has limits, which the lesson explains.", "这个修复办法有它的局限，这一课里有讲解。") }</p>
                 }
-                if list::all().last() == Some(challenge) { { afterwards(lang) } }
-                { self.links(lang) }
+                { self.links(ctx) }
             </>
         };
         (text, buttons)
+    }
+
+    /// The text and the buttons while the sender's run is shown.
+    pub fn senders_run(&self, ctx: &Context<Self>) -> (Html, Html) {
+        let (lang, dare) = (ctx.props().prefs.lang(), self.shown_attempt());
+        let moves = move_count(dare.move_count(), lang);
+        let text = html! {
+            <>
+                <h1 tabindex="-1">{ say!(lang, "The sender's run: {moves}", "发起者的运行：{moves}") }</h1>
+                <ol class="challenge__moves">{ for dare.titles_of_moves(lang).iter().map(|it| html! { <li>{ self.names.apply(it) }</li> }) }</ol>
+            </>
+        };
+        let again = action("again", "btn", lang.pick("Show again", "再看一遍"), Msg::WatchDare, ctx);
+        (text, button_row(again, action("back", PRIMARY, lang.pick("Back to mine", "回到我的运行"), Msg::Back, ctx)))
     }
 
     /// The link to what follows this challenge.
     pub fn onward(&self, class: &'static str, label: &'static str, lang: Lang) -> Html {
         let (href, label) = match list::all().nth(list::number(self.attempt.system.challenge)) {
             Some(next) => (challenge_hash(&next.id(), None), label),
-            None => (CHALLENGES.to_owned(), lang.pick("All challenges", "全部挑战")),
+            None => (challenge_hash(END, None), lang.pick("The last page", "最后一页")),
         };
         html! { <a {class} data-role="next" {href}>{ label }if class == PRIMARY { { icon(Sign::Onward) } }</a> }
     }
@@ -88,7 +101,7 @@ impl Controller {
     fn score(&self, ctx: &Context<Self>) -> Html {
         let (lang, system) = (ctx.props().prefs.lang(), self.attempt.system);
         let heading = match system.patch {
-            _ if !self.is_own || system.challenge.patches.is_empty() => lang.pick("Solved", "已完成"),
+            _ if system.challenge.patches.is_empty() => lang.pick("Solved", "已完成"),
             None => lang.pick("You broke it", "你把它弄坏了"),
             Some(_) => lang.pick("You broke the patch too", "你连补丁也弄坏了"),
         };
@@ -96,6 +109,9 @@ impl Controller {
         let mut score = say!(lang, "{goal}, in {moves}.", "{goal}，用了 {moves}。");
         if system.id().is_some() {
             score += &say!(lang, " The best known is {}.", "已知最少 {} 次。", system.round.best_moves);
+        }
+        if let Some(dare) = self.open_dare() {
+            score += &say!(lang, " The sender took {}.", "发起者用了 {} 次。", dare.move_count());
         }
         html! {
             <>
@@ -129,15 +145,19 @@ impl Controller {
         Some(html! { <li><a href={incident.source.1} target="_blank" rel="noopener">{ words }</a></li> })
     }
 
-    pub fn links(&self, lang: Lang) -> Html {
+    pub fn links(&self, ctx: &Context<Self>) -> Html {
+        let lang = ctx.props().prefs.lang();
         let (challenge, title) = (self.attempt.system.challenge, self.attempt.run().about().title.get(lang));
         let lesson = LessonRoute::start(challenge.lesson);
         let link = self.link().filter(|_| self.replay().is_none());
         html! {
             <ul class="challenge__links">
+                if self.open_dare().is_some() && self.replay().is_none() {
+                    <li>{ action("watch", "btn", lang.pick("Watch the sender's run", "看发起者的运行"), Msg::WatchDare, ctx) }</li>
+                }
                 <li><a href={lesson.hash()}>{ say!(lang, "The lesson: {title}", "这一课：{title}") }</a></li>
                 if let Some(link) = link {
-                    <li><CopyButton label={lang.pick("Share this run", "分享这次运行")} text={site_url::site() + &challenge_hash(&challenge.id(), Some(&link))} {lang} /></li>
+                    <li><CopyButton label={lang.pick("Dare somebody", "向别人发起挑战")} text={site_url::site() + &Links { run: None, dare: Some(&*link) }.hash(challenge)} {lang} /></li>
                 }
                 { self.incident(lang).filter(|_| self.replay().is_none()) }
             </ul>

@@ -2,6 +2,7 @@
 
 mod controller;
 mod ending;
+mod last_page;
 mod overview;
 mod patches;
 mod view;
@@ -12,7 +13,7 @@ use crate::ui::browser::settings::use_prefs;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::browser::site_url;
 use crate::ui::browser::storage::use_other_tabs;
-use crate::ui::model::challenge::address::{self, Asked};
+use crate::ui::model::challenge::address::{self, Asked, Links};
 use crate::ui::site::challenge_progress::progress;
 use crate::ui::site::shell::Shell;
 use controller::Controller;
@@ -42,9 +43,11 @@ fn Page() -> Html {
     }
     let lang = prefs.lang();
     match (asked, lesson.and_then(chunks::opening)) {
-        (Asked::Challenge(challenge, link), Some(opening)) => {
-            html! { <Controller {challenge} {opening} link={link.map(str::to_owned)} {prefs} /> }
+        (Asked::Challenge(challenge, Links { run, dare }), Some(opening)) => {
+            let links = Links { run: run.map(str::to_owned), dare: dare.map(str::to_owned) };
+            html! { <Controller {challenge} {opening} {links} {prefs} /> }
         }
+        (Asked::End, _) => last_page::page(lang),
         (Asked::Unknown(id), _) => {
             let warning = say!(
                 lang,

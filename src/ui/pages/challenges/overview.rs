@@ -1,9 +1,11 @@
 //! The list of the challenges.
 
+use super::last_page::dots;
 use crate::i18n::{Lang, say};
+use crate::ui::model::challenge::address::END;
 use crate::ui::model::challenge::progress::Progress;
 use crate::ui::model::challenge::{Challenge, in_lang, list};
-use crate::ui::model::route::{DESIGN, LessonRoute, challenge_hash};
+use crate::ui::model::route::challenge_hash;
 use crate::ui::site::challenge_progress::progress;
 use crate::ui::site::shell::Shell;
 use crate::ui::widgets::icons::{Sign, icon};
@@ -41,7 +43,7 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
                         { icon(Sign::Onward) }
                     </a>
                 } else {
-                    { afterwards(lang) }
+                    <a class="btn btn--primary btn--large" href={challenge_hash(END, None)}>{ lang.pick("The flaws by name", "各种缺陷的名字") }{ icon(Sign::Onward) }</a>
                 }
             </div>
         </Shell>
@@ -61,6 +63,7 @@ fn row(challenge: &'static Challenge, progress: &Progress, is_next: bool, lang: 
                         if moves <= challenge.first.best_moves {
                             <span role="img" aria-label={lang.pick(", the best known", "，已知最少")}>{ " ★" }</span>
                         }
+                        if challenge.offers_choice() { { " " }{ dots(challenge, progress, lang) } }
                     </small>
                 }
             </a>
@@ -70,15 +73,4 @@ fn row(challenge: &'static Challenge, progress: &Progress, is_next: bool, lang: 
 
 pub fn move_count(moves: usize, lang: Lang) -> String {
     if moves == 1 { say!(lang, "1 move", "1 次操作") } else { say!(lang, "{moves} moves", "{moves} 次操作") }
-}
-
-/// Where to go after the last challenge.
-pub fn afterwards(lang: Lang) -> Html {
-    html! {
-        <p class="challenge__afterwards">
-            <strong>{ lang.pick("Now build one that holds.", "现在来造一个不会坏的。") }</strong>
-            <a class="btn btn--primary" href={format!("#/{DESIGN}")}>{ lang.pick("Design a system", "设计一个系统") }</a>
-            <a class="btn" href={LessonRoute::start(workshop::ID).hash()}>{ lang.pick("Write one in Python", "用 Python 写一个") }</a>
-        </p>
-    }
 }

@@ -86,7 +86,7 @@ impl Controller {
                 { self.warning(ctx) }
                 if let (Class::Holds { price, .. }, None) = (&replay.patch.class, replay.broken_by) {
                     <p><b>{ lang.pick("The price. ", "代价：") }</b>{ self.plain(*price, lang) }</p>
-                    { self.links(lang) }
+                    { self.links(ctx) }
                 }
                 if challenge.is_beyond_repair(&progress()) { { self.remedy(lang) } }
             </>

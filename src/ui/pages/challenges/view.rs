@@ -1,6 +1,7 @@
 //! A challenge while it is played: the bar, the stage, the goal and the tools.
 
 use super::controller::{Controller, Msg, View, Warning};
+use super::overview::move_count;
 use super::patches::listing;
 use crate::i18n::{Lang, say};
 use crate::scene::{Point, decimal};
@@ -42,6 +43,7 @@ impl Controller {
         let (screen, (text, buttons)) = match &self.view {
             View::Patches => ("patches", self.patch_list(ctx)),
             View::Replay(replay) => ("replay", self.verdict(replay, ctx)),
+            View::Dare => ("dare", self.senders_run(ctx)),
             View::Attempt if is_over => ("ending", self.ending(ctx)),
             View::Attempt => ("play", (self.text(ctx), self.buttons(ctx))),
         };
@@ -96,6 +98,11 @@ impl Controller {
                             { icon(Sign::Fault) }<span>{ lang.pick("Play without the patch", "回到没打补丁的系统") }</span>
                         </button>
                     }
+                    if self.open_dare().is_some() {
+                        <button type="button" class="btn btn--quiet" onclick={ctx.link().callback(|_| Msg::WatchDare)}>
+                            { icon(Sign::Play) }<span>{ lang.pick("Watch the sender's run", "看发起者的运行") }</span>
+                        </button>
+                    }
                     { language_button(prefs, "language") }
                     <span data-stays="">{ theme_button(prefs) }</span>
                 </Dropdown>
@@ -144,7 +151,7 @@ impl Controller {
         if let Some(replay) = self.replay() {
             return say!(lang, "The patch: {}", "补丁：{}", in_lang(replay.patch.name, lang));
         }
-        if self.playback.is_some() {
+        if self.playback.is_some() || matches!(self.view, View::Dare) {
             return String::new();
         }
         if self.warning == Some(Warning::NothingHappens) {
@@ -193,7 +200,7 @@ impl Controller {
         html! {
             <>
                 <h1 tabindex="-1">
-                    if let Some(patch) = system.patch { { say!(lang, "Break “{}”", "弄坏“{}”", in_lang(patch.name, lang)) } }
+                    if let Some(patch) = system.patch.filter(|_| self.open_dare().is_none()) { { say!(lang, "Break “{}”", "弄坏“{}”", in_lang(patch.name, lang)) } }
                     else { { in_lang(system.challenge.title, lang) } }
                 </h1>
                 <p>{ self.plain(premise, lang) }</p>
@@ -204,7 +211,11 @@ impl Controller {
                     if let Some(why) = near_miss { <div class="challenge__miss" role="alert">{ self.plain(why, lang) }</div> }
                 </div>
                 <div class="challenge__goal" data-role="goal">
-                    <p><b>{ lang.pick("Goal: ", "目标：") }</b>{ in_lang(round.goal, lang) }</p>
+                    <p><b>{ lang.pick("Goal: ", "目标：") }</b>{ in_lang(round.goal, lang) }
+                        if let Some(moves) = self.open_dare().map(|dare| move_count(dare.move_count(), lang)) {
+                            <b>{ say!(lang, ". Somebody did it in {moves}. Can you?", "。有人用 {moves}就做到了。你呢？") }</b>
+                        }
+                    </p>
                     if is_fix {
                         { self.onward("btn btn--link", lang.pick("Next challenge", "下一个挑战"), lang) }
                     } else if let Some(label) = hint_label {
@@ -217,7 +228,8 @@ impl Controller {
 
     pub fn warning(&self, ctx: &Context<Self>) -> Option<Html> {
         let (lang, props) = (ctx.props().prefs.lang(), ctx.props());
-        let in_lesson = LessonRoute { run: props.link.clone(), ..LessonRoute::start(props.challenge.lesson) };
+        let run = props.links.run.clone().or(props.links.dare.clone());
+        let in_lesson = LessonRoute { run, ..LessonRoute::start(props.challenge.lesson) };
         let content = match self.warning? {
             Warning::NothingHappens => return None,
             Warning::NotStored => html! { { lang.pick(

@@ -18,6 +18,8 @@ pub static LWW: Challenge = Challenge {
     settings: "nodes=2 kind=g",
     start: "0s latency all fixed 40ms\n10ms request C1 add 5\n1500ms end",
     title: ("Lose an addition", "弄丢一次加法"),
+    known_as: ("Lost update", "更新丢失"),
+    moral: ("The last writer wins, and the other is forgotten.", "最后写入者获胜，另一次写入就被忘掉。"),
     program: &[],
     terms: &[Term::new(
         ("gossip", "Gossip"),
@@ -91,6 +93,8 @@ pub static OVERDRAW: Challenge = Challenge {
     settings: "",
     start: "0s latency all fixed 50ms",
     title: ("Overdraw the accounts", "让账户透支"),
+    known_as: ("Write skew", "写偏斜"),
+    moral: ("Two checks are true, and the two writes make them false.", "两次检查都成立，两次写入却让它们不再成立。"),
     program: &[],
     terms: &[Term::new(("commit", "提交"), ("to make a transaction final", "让事务最终生效"))],
     first: Round {
@@ -162,6 +166,8 @@ pub static CAPTURED: Challenge = Challenge {
     settings: "users=1 orders_pct=0",
     start: "10s end",
     title: ("The broken server wins", "坏掉的服务器赢了"),
+    known_as: ("Black hole", "黑洞效应"),
+    moral: ("A server that fails fast looks idle.", "快速报错的服务器看起来很空闲。"),
     program: &[],
     terms: &[
         Term::new(("probe", "探测"), ("the balancer's message “alive?”", "均衡器询问服务器是否还活着的消息")),
@@ -229,6 +235,8 @@ pub static STORM: Challenge = Challenge {
     settings: "",
     start: "3s end",
     title: ("A storm that outlives its cause", "起因消失，风暴还在"),
+    known_as: ("Retry storm", "重试风暴"),
+    moral: ("Retries keep an overload alive.", "重试让过载持续下去。"),
     program: &[],
     terms: &[],
     first: Round {

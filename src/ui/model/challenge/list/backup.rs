@@ -76,6 +76,8 @@ pub static LOSE_ONE: Challenge = Challenge {
     settings: "clients=1",
     start: "0s latency all fixed 20ms\n500ms end",
     title: ("Lose a write that was answered", "弄丢已答复的写入"),
+    known_as: ("Lost write in a failover", "故障切换丢失写入"),
+    moral: ("An asynchronous backup lacks the latest writes.", "异步复制的备节点缺少最近的写入。"),
     program: &[ANSWER, COPY, REPLACE],
     terms: &[RECORD, HEARTBEAT, LOG],
     first: FIRST,

@@ -102,6 +102,8 @@ pub static BLOCK: Challenge = Challenge {
     settings: "nodes=2 clients=1",
     start: "0s latency all fixed 20ms",
     title: ("Freeze both banks", "让两家银行都卡住"),
+    known_as: ("Blocking commit", "提交阻塞"),
+    moral: ("Whoever has voted yes may not guess.", "投了赞成票就不能猜。"),
     program: &[VOTE, WAIT, ASK],
     terms: &[
         Term::new(("abort", "中止"), ("to call the transfer off", "取消这笔转账")),

@@ -70,6 +70,8 @@ pub static EARLY_DELETE: Challenge = Challenge {
     settings: "",
     start: "0s latency all fixed 50ms\n0s request A1 read\n500ms end",
     title: ("An old price in the cache", "缓存里的旧价格"),
+    known_as: ("Stale cache", "缓存过时"),
+    moral: ("A refill can slip between the delete and the write.", "回填可能插在删除和写入之间。"),
     program: &[
         Line::step("A1", ("ask the cache", "查缓存"), "get"),
         Line::step("A1", ("ask the database", "查数据库"), "query"),

@@ -14,6 +14,8 @@ pub static STALE_READ: Challenge = Challenge {
     settings: "repair=off compare_ms=0 read_fan=r",
     start: "0s latency all fixed 20ms\n100ms end",
     title: ("Written, and not to be found", "写入了，却读不到"),
+    known_as: ("Stale read", "读到旧值"),
+    moral: ("A read must ask a server that the write has reached.", "读取必须问到写入到达过的服务器。"),
     program: &[],
     terms: &[
         Term::new(("S1:1", "S1:1"), ("the first write that S1 accepted", "S1 接受的第一次写入")),
@@ -90,6 +92,8 @@ pub static BREAK_MACHINE: Challenge = Challenge {
     settings: "",
     start: "100ms request C1 put k2 1\n200ms request C1 put k3 1\n300ms request C1 put k4 1\n600ms end",
     title: ("Three copies, two crashes", "三份副本，两次崩溃"),
+    known_as: ("Shared failure domain", "共同的故障域"),
+    moral: ("Two copies on one machine are one copy.", "同一台机器上的两份副本只能算一份。"),
     program: &[],
     terms: &[
         Term::new(

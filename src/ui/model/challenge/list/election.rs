@@ -150,6 +150,8 @@ pub static BREAK_LOG: Challenge = Challenge {
     settings: "nodes=3",
     start: LEADER_ELECTED,
     title: ("A leader that knows too little", "知道得太少的领导者"),
+    known_as: ("Incomplete leader", "日志不全的领导者"),
+    moral: ("The election restriction keeps committed writes.", "选举限制保住了已提交的写入。"),
     program: &[STAND, VOTE],
     terms: RAFT_TERMS,
     first: FIRST,

@@ -24,6 +24,8 @@ pub static FIGURE_8: Challenge = Challenge {
     settings: "nodes=3 clients=2",
     start: LEADER_ELECTED,
     title: ("Erase a committed write", "抹掉已提交的写入"),
+    known_as: ("Raft's figure 8", "Raft 的图 8"),
+    moral: ("Copies alone do not commit an old entry.", "光靠副本数，不能提交旧条目。"),
     program: &[
         VOTE,
         COPY,

@@ -19,6 +19,8 @@ pub static BREAK_ALONE: Challenge = Challenge {
     settings: "",
     start: "0s latency all fixed 20ms\n500ms end",
     title: ("The backup decides alone", "备节点自作主张"),
+    known_as: ("Split brain", "脑裂"),
+    moral: ("Two primaries answer, each without the other.", "两个主节点互不知情，各自答复。"),
     program: &[],
     terms: &[
         Term::new(
@@ -100,6 +102,8 @@ pub static TWO_LEADERS: Challenge = Challenge {
     settings: "nodes=3",
     start: LEADER_ELECTED,
     title: ("Two leaders at once", "同时有两个领导者"),
+    known_as: ("Stale leader", "过时的领导者"),
+    moral: ("A leader cannot be sure that it still leads.", "领导者无法确定自己仍是领导者。"),
     program: &[],
     terms: RAFT_TERMS,
     first: Round {
@@ -151,6 +155,8 @@ pub static BREAK_VOTE: Challenge = Challenge {
     settings: "nodes=3",
     start: "0s latency all fixed 10ms\n0s cut S1-S3\n10ms fire S1 election timeout\n16ms end",
     title: ("One server, two votes", "一台服务器，两张票"),
+    known_as: ("Double vote", "重复投票"),
+    moral: ("A vote must be on disk before it is sent.", "投票必须先存盘再发出。"),
     program: &[],
     terms: &[
         Term::new(("no vote", "不投"), ("a refusal to vote for the server that asked", "拒绝投票给提出请求的服务器")),

@@ -82,6 +82,8 @@ pub static BREAK_TOKEN: Challenge = Challenge {
     settings: "workers=2",
     start: "0s latency all fixed 20ms",
     title: ("Write with an old token", "用旧令牌写入"),
+    known_as: ("Expired lease", "租约过期"),
+    moral: ("A pause can follow any check, so use a fencing token.", "任何检查之后都可能暂停，所以要用防护令牌。"),
     program: &[
         Line::step("W", ("get the lock", "获取锁"), "lock"),
         Line::step("W", ("read the number", "读取数字"), "read"),

@@ -96,6 +96,8 @@ pub static BREAK_QUORUMS: Challenge = Challenge {
     settings: "nodes=3",
     start: "0s latency all fixed 10ms",
     title: ("Two values are chosen", "选定了两个值"),
+    known_as: ("Disjoint quorums", "不相交的法定人数"),
+    moral: ("Those who promise must include one who has voted.", "做出承诺的节点中必须有投过票的。"),
     program: &[PREPARE, ADOPT, ONE_VOTE],
     terms: &[
         Term::new(

@@ -80,6 +80,11 @@ pub static CHARGED_TWICE: Challenge = Challenge {
     settings: setup::FIRST_SETTINGS,
     start: "",
     title: ("Charge a customer twice", "让顾客被扣两次款"),
+    known_as: ("Duplicate request", "重复请求"),
+    moral: (
+        "A retry repeats what has been done, unless it has an idempotency key.",
+        "重试会把做过的事再做一遍，除非它带着幂等键。",
+    ),
     program: &[
         SEND,
         Line::event("C", ("wait 250 ms for a receipt", "等收据，最多 250 ms"), CALL),

@@ -31,6 +31,8 @@ pub static FAILED_BUT_CHARGED: Challenge = Challenge {
     settings: "cache=off breaker=none budget=none",
     start: "",
     title: ("Failed, but charged", "报告失败，却已扣款"),
+    known_as: ("Unknown outcome", "结果未知"),
+    moral: ("A timeout does not say whether it happened.", "超时说明不了事情有没有发生。"),
     program: &[],
     terms: &[Term::new(
         ("key", "键"),
@@ -85,6 +87,8 @@ pub static FALSE_ALARM: Challenge = Challenge {
     settings: "nodes=3",
     start: "500ms end",
     title: ("A false alarm", "一次误报"),
+    known_as: ("False suspicion", "误判"),
+    moral: ("A pause is as silent as a crash.", "暂停和崩溃一样沉默。"),
     program: &[],
     terms: &[],
     first: Round {

@@ -19,6 +19,8 @@ pub static SKIP: Challenge = Challenge {
     settings: "",
     start: "0s latency all fixed 20ms\n500ms request P send\n550ms request P send\n600ms end",
     title: ("Skip a record", "漏掉一条记录"),
+    known_as: ("At-most-once delivery", "至多一次投递"),
+    moral: ("What is reported as done too early may never be done.", "过早报告完成的事，可能永远没人做。"),
     program: CONSUMER,
     terms: &[
         Term::new(("offset", "偏移量"), ("a position in the list of records", "记录在日志中的位置")),

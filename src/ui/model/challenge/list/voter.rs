@@ -92,6 +92,8 @@ pub static BREAK_SILENCE: Challenge = Challenge {
     settings: "",
     start: "0s latency all fixed 20ms",
     title: ("A majority of one", "一票的多数"),
+    known_as: ("Minority decision", "少数决定"),
+    moral: ("A majority is one of all, not of those that answer.", "多数是全体中的多数，不是答复者中的多数。"),
     program: &[
         FORGET,
         AGREE,

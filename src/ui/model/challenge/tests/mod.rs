@@ -5,8 +5,9 @@ mod random;
 mod shortest;
 mod terms;
 
-use super::address::{self, Asked};
+use super::address::{self, Asked, Links};
 use super::attempt::{Attempt, Refusal};
+use super::dare::Beginning;
 use super::harm::Harm;
 use super::names::PlainNames;
 use super::playback::Playback;
@@ -236,11 +237,12 @@ fn the_solutions_read_as_recorded() {
 fn shared_solutions_stay_solved() {
     let mut unshared = Vec::from_iter(rounds());
     for hash in include_str!("links.txt").lines() {
-        let Asked::Challenge(challenge, Some(link)) = address::parse(hash, &Progress::default()) else {
+        let Asked::Challenge(challenge, Links { run: Some(link), .. }) = address::parse(hash, &Progress::default())
+        else {
             panic!("{hash}")
         };
         let attempt = Attempt::of_link(challenge, link, opening(challenge)).unwrap();
-        assert!(attempt.is_solved(), "{hash}");
+        assert!(attempt.is_solved() && attempt.titles_of_moves(Lang::En).len() == attempt.move_count(), "{hash}");
         unshared.retain(|system| *system != attempt.system);
     }
     let link = |it: &System| challenge_hash(&it.challenge.id(), Some(&solved(*it).run().link().unwrap()));
@@ -253,7 +255,8 @@ fn the_links_of_0_1_8_keep_their_digests_and_stay_solved() {
     let rows = Vec::from_iter(include_str!("../../../../../tests/it/released/challenges-0.1.8.txt").lines());
     assert_eq!(rows.len(), 20, "the file must stay as it was released");
     for (digest, hash) in rows.into_iter().map(|row| row.split_once(' ').unwrap()) {
-        let Asked::Challenge(challenge, Some(link)) = address::parse(hash, &Progress::default()) else {
+        let Asked::Challenge(challenge, Links { run: Some(link), .. }) = address::parse(hash, &Progress::default())
+        else {
             panic!("{hash}")
         };
         let attempt = Attempt::of_link(challenge, link, opening(challenge)).unwrap();
@@ -288,17 +291,38 @@ fn a_link_is_refused_if_it_is_damaged_or_has_a_move_that_no_tool_offers() {
 }
 
 #[test]
+fn a_shared_solution_opens_its_round_unsolved_and_stays_in_the_address_beside_the_readers_run() {
+    let system = named("charged-twice+key-in-memory");
+    let (challenge, won) = (system.challenge, Progress::default().with(&name(system), 5));
+    let [solution, begun] = [solved(system), played(system, "request C1 pay 5")].map(|it| it.run().link().unwrap());
+    let open = |run, dare, progress: &Progress| {
+        let hash = Links { run, dare }.hash(challenge);
+        let Asked::Challenge(_, links) = address::parse(&hash, progress) else { panic!("{hash}") };
+        let Beginning { attempt, dare, refusal } = Beginning::of(challenge, &links, progress, opening(challenge));
+        (attempt.system.number().unwrap(), attempt.move_count(), dare.map(|it| it.move_count()), refusal)
+    };
+    assert_eq!(open(None, Some(&*solution), &won), (2, 0, Some(4), None));
+    assert_eq!(open(Some(&*begun), Some(&*solution), &won), (2, 1, Some(4), None));
+    assert_eq!(open(Some(&*solution), None, &Progress::default()), (2, 0, Some(4), None));
+    assert_eq!(open(Some(&*solution), None, &won), (2, 4, None, None));
+    assert_eq!(open(None, Some(&*begun), &won), (1, 0, None, Some(Refusal::OtherRun)));
+    assert_eq!(open(None, Some(&solution[..20]), &won), (1, 0, None, Some(Refusal::Damaged)));
+}
+
+#[test]
 fn addresses_lead_to_the_list_a_challenge_or_a_message() {
     let progress = Progress::default().with("retry/charged-twice", 2);
     let asked = |hash: &str| match address::parse(hash, &progress) {
         Asked::List => "list".to_owned(),
-        Asked::Challenge(challenge, link) => format!("{} {link:?}", challenge.first.task),
+        Asked::End => "end".to_owned(),
+        Asked::Challenge(challenge, links) => format!("{} {:?}", challenge.first.task, links.run),
         Asked::Unknown(id) => format!("unknown {id}"),
     };
     for (hash, expected) in [
         ("#/challenges", "list"),
         ("#/challenges/?lang=zh", "list"),
         ("#/challenges).", "list"),
+        ("#/challenges/end", "end"),
         ("#/challenges/next", "failed-but-charged None"),
         ("#/challenges/retry/storm/", "storm None"),
         ("#/challenges/retry/storm%E3%80%82", "storm None"),
