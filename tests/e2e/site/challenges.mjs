@@ -37,7 +37,7 @@ export default {
     await heading(page, 'You broke it');
     assert.match(await page.innerText('[data-state=parted]'), /payments charged 1\s+≠\s+charges 2/);
     assert.match(await page.locator('.stage--harmed .named').textContent(), /Service/);
-    assert.match(await page.innerText('.challenge__score'), /in 2 moves\. The best known is 2\./);
+    assert.match(await page.innerText('.challenge__score'), /In 2 moves\. The best known is 2\./);
     await visit.skip(2_000);
     assert.match(await page.textContent('#announcer'), /Solved: One payment is charged twice/);
     assert.deepEqual(await findings(page), []);
@@ -100,11 +100,13 @@ export default {
   },
 
   async 'a small phone shows the stage, the harm, the goal and at most 11 controls of each round, and a shared solution solves nothing'(visits) {
-    const visit = await visits.visit({ ...PHONE, height: 664, calm: true, path: '#/challenges' });
+    const visit = await visits.visit({ ...PHONE, height: 664, calm: true, path: '#/' });
     const { page } = visit;
+    await page.locator('.hero .node').first().waitFor();
+    assert.ok(await visit.inView('[data-role=challenges]'), "the home page's button");
     for (const hash of SOLVED) {
       await visit.follow(hash);
-      await page.getByText('Somebody did it in').waitFor();
+      await page.locator('.challenge__news').getByText('Somebody did this in').waitFor();
       for (const part of ['.challenge > .stage', '[data-role=harm]', '[data-role=goal]', '.challenge__tools .btn', FORWARD]) {
         assert.ok(await visit.inView(part), `${hash}: ${part}`);
       }
@@ -125,9 +127,9 @@ export default {
     };
     await visit.context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await heading(page, 'Charge a customer twice');
+    assert.equal(await page.innerText('.challenge__news'), 'Somebody did this in 2 moves. Can you?');
     await press('Pay 5', 'Go on');
     await page.reload();
-    await page.getByText('Somebody did it in 2 moves. Can you?').waitFor();
     await press('Drop a message…');
     await page.keyboard.press('Enter');
     await press('Go on', 'Go on');

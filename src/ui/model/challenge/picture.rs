@@ -50,11 +50,13 @@ pub struct PlateRows {
     has_role: bool,
     /// Whether it shows the answer to the client's latest request.
     has_answer: bool,
+    /// In the place of the picture's width.
+    width_px: Option<f64>,
 }
 
 impl PlateRows {
     pub const fn of(nodes: &'static str, facts: &'static [&'static str]) -> Self {
-        Self { nodes, facts, label: None, has_role: false, has_answer: false }
+        Self { nodes, facts, label: None, has_role: false, has_answer: false, width_px: None }
     }
 
     pub const fn of_clients(nodes: &'static str) -> Self {
@@ -69,8 +71,24 @@ impl PlateRows {
         Self { has_role: true, ..self }
     }
 
+    pub const fn with_width_px(self, width_px: f64) -> Self {
+        Self { width_px: Some(width_px), ..self }
+    }
+
     fn count(&self) -> usize {
         self.facts.len() + usize::from(self.has_answer)
+    }
+}
+
+/// What has become of a client's latest request.
+fn answer(run: &dyn Session, client: NodeId, lang: Lang) -> String {
+    let latest = run.history(REQUESTS_MAX, lang).into_iter().rfind(|it| it.client == client);
+    match latest.map(|it| it.outcome) {
+        // The rest of a long answer gives its reasons, which the caption has.
+        Some(Outcome::Answered(reply)) => reply.split([':', '：']).next().unwrap_or_default().to_owned(),
+        Some(Outcome::Unknown) => lang.pick("gave up", "已放弃").to_owned(),
+        Some(Outcome::Pending) => lang.pick("waits", "在等待").to_owned(),
+        None => lang.pick("no request", "没有请求").to_owned(),
     }
 }
 
@@ -138,7 +156,9 @@ impl Picture {
                 fact.value.truncate(1);
             }
             plate.facts.splice(0..0, program.rows(run, (*id, &node.name), lang));
-            plate.facts.extend(rows.has_answer.then(|| self.answer_row(run, *id, lang)));
+            // Without a label, the answer would look like one more line of the program.
+            let label = if plate.facts.is_empty() { "" } else { lang.pick("now", "现在") };
+            plate.facts.extend(rows.has_answer.then(|| Fact::words("answer", label, answer(run, *id, lang))));
             if !rows.has_role {
                 node.glance.role.clear();
             }
@@ -152,18 +172,6 @@ impl Picture {
         Drawing { staging, nodes }
     }
 
-    fn answer_row(&self, run: &dyn Session, client: NodeId, lang: Lang) -> Fact {
-        let latest = run.history(REQUESTS_MAX, lang).into_iter().rfind(|it| it.client == client);
-        let answer = match latest.map(|it| it.outcome) {
-            // The rest of a long answer gives its reasons, which the caption has.
-            Some(Outcome::Answered(reply)) => reply.split([':', '：']).next().unwrap_or_default().to_owned(),
-            Some(Outcome::Unknown) => lang.pick("gave up", "已放弃").to_owned(),
-            Some(Outcome::Pending) => lang.pick("waits", "在等待").to_owned(),
-            None => lang.pick("no request", "没有请求").to_owned(),
-        };
-        Fact::words("answer", "", answer)
-    }
-
     fn zones(&self, staging: &Staging, program: &Program, lang: Lang) -> Vec<Zone> {
         let share = |index: usize, count: usize| if count > 1 { index as f64 / (count - 1) as f64 } else { 0.5 };
         let mut zones = Vec::new();
@@ -171,7 +179,8 @@ impl Picture {
             for (column, place) in line.split(' ').enumerate().filter(|(_, place)| *place != "-") {
                 let nodes = staging.scene.nodes.iter().filter(|node| holds(place, &node.name)).map(|node| node.id);
                 let (x, y) = (share(column, line.split(' ').count()), share(row, self.grid.len()));
-                let width_px = if line.contains(' ') { self.width_px } else { self.width_px.max(LONE_WIDTH_PX) };
+                let width_px = self.plate_of(place).and_then(|rows| rows.width_px).unwrap_or(self.width_px);
+                let width_px = if line.contains(' ') { width_px } else { width_px.max(LONE_WIDTH_PX) };
                 let rows = self.row_count(place, program) as u8;
                 let (zone, spot) = match self.crowd.filter(|_| place.ends_with('*')) {
                     Some(caption) => (

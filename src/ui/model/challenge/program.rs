@@ -74,11 +74,12 @@ pub struct Program {
 }
 
 impl Program {
-    /// The other nodes' lines make room for a patch. Their steps stay, since the learner aims between them.
+    /// The other nodes' lines make room for a patch that adds some. Their steps stay, since the learner aims between them.
     pub fn of(system: System) -> Self {
         let (own, patched) = (system.challenge.program, system.patch.map_or(&[][..], |patch| patch.program));
+        let needs_room = patched.len() > own.iter().filter(|line| is_replaced(line, patched)).count();
         let stays =
-            |line: &&Line| patched.is_empty() || !is_replaced(line, patched) && matches!(line.cue, Some(Cue::Step(_)));
+            |line: &&Line| !is_replaced(line, patched) && (!needs_room || matches!(line.cue, Some(Cue::Step(_))));
         let change = |line: &Line| if line.is_among(own) { Change::Kept } else { Change::Added };
         Self { system, lines: own.iter().filter(stays).chain(patched).map(|line| (line, change(line))).collect() }
     }
@@ -120,7 +121,7 @@ impl Program {
         let row = |(index, (line, change)): (usize, &(&Line, Change))| {
             let words = in_lang(line.words, lang);
             if present == Some(index) || self.has_just_run(run, line) {
-                Fact::new("step", "", vec![Piece::Chip(format!("▸ {words}"), Tint(5))])
+                Fact::new("step", "", vec![Piece::Chip(format!("▸ {}", words.trim_start()), Tint(5))])
             } else if present.is_some_and(|at| index < at) {
                 Fact::words("step", words, "✓")
             } else if *change == Change::Added {

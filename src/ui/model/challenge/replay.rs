@@ -29,6 +29,8 @@ pub struct Replay {
     /// Where it stops: at the harm, where the patch prevents it, or else at its end.
     pub run: Box<dyn Session>,
     pub broken_by: Option<Attack>,
+    /// The learner's moves as an attempt at the patch's own round, if they win it.
+    pub won_round: Option<Attempt>,
     /// Whether one of the learner's moves was not possible here.
     pub lacks_moves: bool,
     /// The event in which the patch is seen at work.
@@ -72,7 +74,8 @@ fn stop_at_harm(run: &mut dyn Session, round: &Round) -> Option<()> {
 
 impl Replay {
     pub fn of(attempt: &Attempt, patch: &'static Patch, opening: &Opening) -> (Self, Playback) {
-        let replay = Self::new(attempt, patch, opening);
+        let mut replay = Self::new(attempt, patch, opening);
+        replay.won_round = replay.as_attempt(opening).filter(|it| it.is_solved() && it.system.id().is_some());
         let playback = Playback::of_run(&*replay.run, attempt.start_at(), replay.system.round);
         (replay, playback)
     }
@@ -84,6 +87,7 @@ impl Replay {
                 system,
                 run,
                 broken_by: Some(attack),
+                won_round: None,
                 lacks_moves: false,
                 safeguard: None,
                 own_requests_from: None,
@@ -119,14 +123,23 @@ impl Replay {
             attempt::stop_at(&mut *run, event.step + 1);
         }
         let own_requests_from = has_own_requests.then_some(attempt.start_at());
-        Self { patch, system, run, broken_by: None, lacks_moves, safeguard, own_requests_from, kept_waiting }
+        Self {
+            patch,
+            system,
+            run,
+            broken_by: None,
+            won_round: None,
+            lacks_moves,
+            safeguard,
+            own_requests_from,
+            kept_waiting,
+        }
     }
 
-    /// The attempt at the patch's own round that the learner's moves amount to, if they have won it.
-    pub fn won_round(&self, opening: &Opening) -> Option<Attempt> {
+    /// The attempt that the learner's own moves amount to here, if they break the patch with a round's tools.
+    fn as_attempt(&self, opening: &Opening) -> Option<Attempt> {
         let link = self.run.link().ok().filter(|_| self.broken_by == Some(Attack::Own))?;
-        let attempt = Attempt::of_link(self.system.challenge, &link, opening).ok()?;
-        (attempt.is_solved() && attempt.system.id().is_some()).then_some(attempt)
+        Attempt::of_link(self.system.challenge, &link, opening).ok()
     }
 
     /// What has happened instead of the harm.

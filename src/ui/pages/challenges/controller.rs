@@ -237,7 +237,7 @@ impl Controller {
             Msg::ListPatches => self.jump_to(View::Patches),
             Msg::Replay(patch) => {
                 let (replay, playback) = Replay::of(&self.attempt, patch, opening);
-                self.warning = replay.won_round(opening).and_then(|won| store(&won));
+                self.warning = replay.won_round.as_ref().and_then(store);
                 self.tried.push(patch);
                 self.jump_to(View::Replay(replay));
                 self.start(playback);

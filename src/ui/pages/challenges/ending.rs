@@ -106,7 +106,7 @@ impl Controller {
             Some(_) => lang.pick("You broke the patch too", "你连补丁也弄坏了"),
         };
         let (goal, moves) = (in_lang(system.round.goal, lang), move_count(self.attempt.move_count(), lang));
-        let mut score = say!(lang, "{goal}, in {moves}.", "{goal}，用了 {moves}。");
+        let mut score = say!(lang, "In {moves}.", "用了 {moves}。");
         if system.id().is_some() {
             score += &say!(lang, " The best known is {}.", "已知最少 {} 次。", system.round.best_moves);
         }
@@ -117,7 +117,7 @@ impl Controller {
             <>
                 <h1 tabindex="-1" class="challenge__won">{ icon(Sign::Holds) }{ heading }</h1>
                 <p class="challenge__score">{ &score }</p>
-                { announcement(say!(lang, "Solved: {score}", "已完成：{score}")) }
+                { announcement(say!(lang, "Solved: {goal}. {score}", "已完成：{goal}。{score}")) }
                 { self.warning(ctx) }
             </>
         }

@@ -110,7 +110,7 @@ impl Controller {
                 ("It still breaks", "还是会坏")
             }
             (Class::Hole { round, .. }, Some(_)) => {
-                if replay.system.round == *round {
+                if replay.won_round.is_some() {
                     add(round.flaw);
                 }
                 ("Your attack breaks it too", "你的攻击也能弄坏它")

@@ -58,19 +58,21 @@ impl Controller {
         });
         let (news, is_stuck) =
             (self.names.apply(&self.news(prefs.lang())), self.warning == Some(Warning::NothingHappens));
+        let is_fresh = !is_over && !self.attempt.can_undo() && !is_stuck;
+        let is_dared = is_fresh && self.open_dare().is_some();
         let style = format!("--stage:{}px", self.system().round.picture.height_px(&Program::of(self.system())));
         html! {
             <>
                 { self.bar(ctx, prefs) }
                 <main class={classes!("challenge", is_over.then_some("challenge--over"))} ~style={style} {onkeydown}
-                    data-role="run" data-screen={screen} data-step={status.step.to_string()} data-now-us={status.now.0.to_string()}
+                    data-role="run" data-screen={screen} data-fresh={is_fresh.then_some("")} data-step={status.step.to_string()} data-now-us={status.now.0.to_string()}
                     data-playing={self.playback.is_some().to_string()}>
                     <div class="challenge__text" key={format!("text-{screen}")} tabindex="-1">{ text }</div>
                     <div class="challenge__buttons" key={screen} data-odd={self.is_odd_wait.then_some("")} {onpointerdown}>{ buttons }</div>
                     { self.stage(ctx) }
                     { self.harm_line(prefs.lang()) }
                     <div class="challenge__news">
-                        <p data-asks={is_stuck.then_some("")}>{ &news }</p>
+                        <p data-asks={(is_stuck || is_dared).then_some("")}>{ &news }</p>
                         { self.definition(&news, prefs.lang()) }
                     </div>
                     <Live text={news.clone()} />
@@ -165,7 +167,8 @@ impl Controller {
         let standstill =
             || say!(lang, "Time stands still until you press a button.", "在你按下按钮之前，时间是静止的。");
         if !self.attempt.can_undo() {
-            return standstill();
+            let dare = |moves| say!(lang, "Somebody did this in {moves}. Can you?", "有人用 {moves}就做到了。你呢？");
+            return self.open_dare().map_or_else(standstill, |it| dare(move_count(it.move_count(), lang)));
         }
         let elapsed_s = decimal(self.attempt.elapsed().0 as f64 / 1e6, 1);
         let clock =
@@ -211,11 +214,7 @@ impl Controller {
                     if let Some(why) = near_miss { <div class="challenge__miss" role="alert">{ self.plain(why, lang) }</div> }
                 </div>
                 <div class="challenge__goal" data-role="goal">
-                    <p><b>{ lang.pick("Goal: ", "目标：") }</b>{ in_lang(round.goal, lang) }
-                        if let Some(moves) = self.open_dare().map(|dare| move_count(dare.move_count(), lang)) {
-                            <b>{ say!(lang, ". Somebody did it in {moves}. Can you?", "。有人用 {moves}就做到了。你呢？") }</b>
-                        }
-                    </p>
+                    <p><b>{ lang.pick("Goal: ", "目标：") }</b>{ in_lang(round.goal, lang) }</p>
                     if is_fix {
                         { self.onward("btn btn--link", lang.pick("Next challenge", "下一个挑战"), lang) }
                     } else if let Some(label) = hint_label {

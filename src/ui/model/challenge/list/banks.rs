@@ -64,7 +64,7 @@ const ABORTS: Round = Round {
         &[PlateRows::of("B", &["balance"]).with_role(), PlateRows::of("T", &["progress"]), PlateRows::of_clients("C")],
     ),
     tools: &[TRANSFER, CRASH, Tool::cut_off(("Cut one off", "隔离节点"), SERVERS)],
-    system: ("No account stays locked for long now. Each bank does this:", "现在账户不会被锁很久了。每家银行这样做："),
+    system: ("Each bank now does this:", "现在每家银行这样做："),
     goal: ("One bank commits a transfer that the other aborts", "一家银行提交了转账，另一家却中止了它"),
     harm: harms::lost_money,
     hints: [
@@ -76,8 +76,8 @@ const ABORTS: Round = Round {
     ],
     near_miss: None,
     flaw: (
-        "A bank stopped waiting and aborted, although the coordinator had decided to commit. So only half of the transfer was booked.",
-        "一家银行不再等待，自行中止，可协调者已经决定提交。于是转账只入账了一半。",
+        "A bank stopped waiting and aborted, but the coordinator's decision was to commit. So only half of the transfer was booked.",
+        "一家银行不再等待，自行中止，可协调者的决定是提交。于是转账只入账了一半。",
     ),
     ..FIRST
 };
@@ -91,7 +91,7 @@ const THREE_PHASES: Round = Round {
         ),
     ],
     flaw: (
-        "A bank took silence for a crash, and decided without the others. They had decided differently. Three-phase commit is safe only if silence means a crash.",
+        "A bank took silence for a crash, and decided without the others. They decided differently. Three-phase commit is safe only if silence means a crash.",
         "一家银行把沉默当成崩溃，撇开其他节点做了决定，而它们的决定与它不同。只有当沉默一定意味着崩溃时，三阶段提交才是安全的。",
     ),
     ..ABORTS

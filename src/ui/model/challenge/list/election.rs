@@ -72,8 +72,8 @@ const FIRST: Round = Round {
     pace: Pace::stopping_at(&[Pattern::ANSWER, Pattern::note("became-leader")]),
     best_moves: 2,
     system: (
-        "A write is committed, or final, once two of three logs have it. Elections are numbered rounds, called terms. Each server does this:",
-        "三份日志中有两份记下写入，它就算提交，不能再改。每轮选举有一个编号，叫作任期。每台服务器这样做：",
+        "A write is committed, or final, once two logs have it. Each election begins a new term. Each server does this:",
+        "有两份日志记下写入，它就算提交，不能再改。每次选举开始一个新的任期。每台服务器这样做：",
     ),
     goal: ("A new leader lacks a committed write", "新的领导者缺少一次已提交的写入"),
     harm: harms::leader_lacks_write,
@@ -100,8 +100,8 @@ pub const AS_LONG: Round = Round {
     settings: "clients=2",
     picture: Picture::new(
         &["C1 S1 C2", "S2 - S3"],
-        116.0,
-        &[PlateRows::of("S", &["term", "log"]).with_role(), PlateRows::of_clients("C")],
+        100.0,
+        &[PlateRows::of("S", &["term", "log"]).with_role().with_width_px(144.0), PlateRows::of_clients("C")],
     ),
     tools: &[
         WRITE,
@@ -116,10 +116,7 @@ pub const AS_LONG: Round = Round {
         Pattern::note("stepped-down"),
     ]),
     best_moves: 5,
-    system: (
-        "Each entry of a log has the term in which it was written. Each server does this:",
-        "日志的每个条目都带着写入时的任期。每台服务器这样做：",
-    ),
+    system: ("Each entry of a log has the term in which it was written.", "日志的每个条目都带着写入时的任期。"),
     hints: [
         (
             "Can a log be as long as the others, and yet have a different write?",
@@ -167,8 +164,8 @@ pub static BREAK_LOG: Challenge = Challenge {
                 STAND,
                 VOTE,
                 Line::in_text((
-                    "but not if its log is shorter, and ends in no newer term",
-                    "但如果它的日志更短，末尾的任期也不更新，就不投",
+                    "refuse a vote to a shorter log, unless it ends in a newer term",
+                    "不投票给更短的日志，除非它末尾的任期更新",
                 )),
             ],
             event: Some(Pattern::note("vote-refused-old-log")),
@@ -181,8 +178,11 @@ pub static BREAK_LOG: Challenge = Challenge {
             program: &[
                 STAND,
                 VOTE,
-                Line::in_text(("but not if its log ends in an older term,", "但如果它的日志末尾的任期更旧，")),
-                Line::in_text(("or ends in the same term and is shorter", "或者任期相同而日志更短，就不投")),
+                Line::in_text(("refuse a vote to a log that ends in an older term", "不投票给末尾任期更旧的日志")),
+                Line::in_text((
+                    "refuse it to a shorter log that ends in the same term",
+                    "末尾任期相同时，不投票给更短的日志",
+                )),
             ],
             event: Some(Pattern::note("vote-refused-old-log")),
             settles_in: Micros::from_ms(20),

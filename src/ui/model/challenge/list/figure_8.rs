@@ -13,8 +13,8 @@ const CUT_OFF: Tool = Tool::new(("Cut a server off", "隔离服务器"), "partit
     .repaired_by(("Reconnect {0}", "重新接通 {0}"), "heal all");
 
 const VOTE: Line = Line::in_text((
-    "vote for no log that ends in an older term, or in the same and is shorter",
-    "日志末尾的任期更旧，或任期相同而日志更短，就不投票给它",
+    "vote only for a log as new: by last term, then by length",
+    "只投票给不旧于自己的日志：先比末尾任期，再比长度",
 ));
 const COPY: Line =
     Line::in_text(("as leader, make the others' logs like your own", "作为领导者，把别人的日志改得和自己的一样"));
@@ -59,8 +59,8 @@ pub static FIGURE_8: Challenge = Challenge {
         ],
         evidence: Some(Pattern::note("truncated")),
         flaw: (
-            "A leader committed an entry of an earlier term, because two logs had it. But the third log ended in a newer term, so that server could still be elected. This is figure 8 of the Raft paper.",
-            "领导者因为两份日志都有，就提交了一个更早任期的条目。可第三份日志末尾的任期更新，所以那台服务器仍然可以当选。这就是 Raft 论文的图 8。",
+            "A leader committed an entry of an earlier term, because two logs had it. But the third log ended in a newer term, so that server could still be elected.",
+            "领导者因为两份日志都有，就提交了一个更早任期的条目。可第三份日志末尾的任期更新，所以那台服务器仍然可以当选。",
         ),
         ..AS_LONG
     },

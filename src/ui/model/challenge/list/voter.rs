@@ -62,7 +62,7 @@ const LAST_ANSWER: Round = Round {
     task: "break-input",
     tools: &[ASK_FOR_7, Tool::new(("Ask for 12²", "计算 12²"), "request C compute 12"), CRASH],
     best_moves: 4,
-    system: ("All modules now compute correctly. The voter does this:", "现在所有模块都算得对。表决器这样做："),
+    system: ("No module is wrong now. The voter does this:", "现在所有模块都算得对。表决器这样做："),
     hints: [
         (
             "When a question's first answer arrives, which two others can the voter have?",

@@ -1,7 +1,7 @@
 //! Each patch is as good as its class says, and the later rounds take thought.
 
 use super::random::{check_ending, is_violated, show};
-use super::{begin, list, make, name, named, opening, play, played, replay, rounds, scripts, solved};
+use super::{begin, list, make, name, named, play, played, replay, rounds, scripts, solved};
 use crate::i18n::Lang;
 use crate::ui::model::challenge::attempt::Attempt;
 use crate::ui::model::challenge::program::{Change, diff};
@@ -66,7 +66,7 @@ fn the_fix_is_blamed_only_for_a_request_that_the_flawed_system_answered() {
 #[test]
 fn an_attack_that_also_breaks_a_patch_wins_its_round() {
     let (first, second) = (named("charged-twice"), named("charged-twice+key-in-memory"));
-    let won = |system| replay(&solved(system), second.patch.unwrap()).won_round(opening(first.challenge));
+    let won = |system| replay(&solved(system), second.patch.unwrap()).won_round;
     assert!(won(first).is_none());
     assert!(won(second).is_some_and(|won| won.system == second && won.move_count() == 4));
 }

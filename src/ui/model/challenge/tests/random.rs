@@ -80,8 +80,7 @@ pub(super) fn check_ending(attempt: &Attempt, acts: &[String], place: &str) -> b
         match replay.patch.class {
             Class::Useless { .. } => assert!(is_broken, "{place}"),
             Class::Hole { round, .. } => {
-                let won = replay.won_round(opening(system.challenge));
-                assert!(won.is_none_or(|won| won.move_count() >= round.best_moves), "{place}");
+                assert!(replay.won_round.is_none_or(|won| won.move_count() >= round.best_moves), "{place}");
             }
             Class::Holds { .. } => {
                 assert!(!is_violated(&*replay.run) && (!is_broken || system.round.task == CAN_BREAK_FIX), "{place}");
