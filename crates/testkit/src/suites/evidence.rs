@@ -61,9 +61,10 @@ impl<'a> Evidence<'a> {
             || has_word(sentence, &rows.len().to_string());
         // A long list of names is shortened to a count, as in "7 nodes".
         let names_all = rows.iter().all(names_node) || sentence.contains(" nodes");
-        // Several notes read "Each of S1 and S2 …" if they are equal, and "… the first of 3 such events" if not.
+        // Several notes read "Each of S1 and S2 …" if they are equal, and "… the latest of 3 such events" if not.
         match last.kind {
             EventKind::Note if sentence.starts_with("Each of ") => names_all && rows.iter().all(quotes_row),
+            EventKind::Note if sentence.contains(" the latest of ") => has_count && names_all && quotes_row(&last),
             EventKind::Note if rows.len() == 1 || sentence.contains(" such events") => {
                 has_count && names_node(&rows[0]) && quotes_row(&rows[0])
             }
