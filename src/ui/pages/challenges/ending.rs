@@ -85,7 +85,7 @@ impl Controller {
                 <ol class="challenge__moves">{ for dare.titles_of_moves(lang).iter().map(|it| html! { <li>{ self.names.apply(it) }</li> }) }</ol>
             </>
         };
-        let again = action("again", "btn", lang.pick("Show again", "再看一遍"), Msg::WatchDare, ctx);
+        let again = action("again", "btn", lang.pick("Show again", "重放"), Msg::WatchDare, ctx);
         (text, button_row(again, action("back", PRIMARY, lang.pick("Back to mine", "回到我的运行"), Msg::Back, ctx)))
     }
 

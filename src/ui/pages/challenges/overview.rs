@@ -31,7 +31,6 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
                 <p>{ say!(lang, "{solved} of {count} solved. Each takes a few minutes, and needs no course.",
                     "已完成 {solved}/{count}。每个只要几分钟，不需要先上课。") }</p>
             </header>
-            <div class="challenges__groups">{ for list::GROUPS.iter().map(group) }</div>
             <div class="challenges__onward">
                 if let Some(next) = next {
                     <a class="btn btn--primary btn--large" href={challenge_hash(&next.id(), None)} data-role="continue">
@@ -46,6 +45,7 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
                     <a class="btn btn--primary btn--large" href={challenge_hash(END, None)}>{ lang.pick("The flaws by name", "各种缺陷的名字") }{ icon(Sign::Onward) }</a>
                 }
             </div>
+            <div class="challenges__groups">{ for list::GROUPS.iter().map(group) }</div>
         </Shell>
     }
 }
