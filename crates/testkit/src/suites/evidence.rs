@@ -49,8 +49,13 @@ impl<'a> Evidence<'a> {
         let (sentence, last) = (&line.sentence, rows[rows.len() - 1]);
         if sentence.starts_with("The property ") {
             return self.run.properties().iter().any(|property| {
-                matches!(property.verdict, Verdict::Violated(mark, _) if mark.record == last.id)
-                    && sentence.contains(property.name.get(Lang::En))
+                let is_broken_here = match &property.verdict {
+                    Verdict::Violated(mark, _) => mark.record == last.id,
+                    // A run that breaks an assumption does not claim the property, but says when it failed.
+                    Verdict::Unclaimed(_, why) => why.en.contains(&format!("in fact broken at {}.", last.at)),
+                    _ => false,
+                };
+                is_broken_here && sentence.contains(property.name.get(Lang::En))
             });
         }
         let nodes = self.run.nodes();
@@ -65,8 +70,9 @@ impl<'a> Evidence<'a> {
         match last.kind {
             EventKind::Note if sentence.starts_with("Each of ") => names_all && rows.iter().all(quotes_row),
             EventKind::Note if sentence.contains(" the latest of ") => has_count && names_all && quotes_row(&last),
-            EventKind::Note if rows.len() == 1 || sentence.contains(" such events") => {
-                has_count && names_node(&rows[0]) && quotes_row(&rows[0])
+            // A line that a later one continues has no count, which would pass for the total.
+            EventKind::Note if rows.len() == 1 || sentence.ends_with(" More such events follow.") => {
+                names_node(&rows[0]) && quotes_row(&rows[0])
             }
             EventKind::Client if last.words.contains(" is answered: ") => {
                 has_count && names_all && quotes_row(&rows[0])
