@@ -35,7 +35,7 @@ export default {
     await tap(page.locator('.message.named [data-pick]'));
     for (let press = 0; press < 2; press++) await tap(page.locator(FORWARD));
     await heading(page, 'You broke it');
-    assert.match(await page.innerText('[data-state=parted]'), /payments charged 1\s+≠\s+charges 2/);
+    assert.match(await page.innerText('[data-state=parted]'), /payments taken 1\s+≠\s+times charged 2/);
     assert.match(await page.locator('.stage--harmed .named').textContent(), /Service/);
     assert.match(await page.innerText('.challenge__score'), /In 2 moves\. The best known is 2\./);
     await visit.skip(2_000);

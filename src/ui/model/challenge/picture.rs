@@ -85,7 +85,7 @@ fn answer(run: &dyn Session, client: NodeId, lang: Lang) -> String {
     let latest = run.history(REQUESTS_MAX, lang).into_iter().rfind(|it| it.client == client);
     match latest.map(|it| it.outcome) {
         // The rest of a long answer gives its reasons, which the caption has.
-        Some(Outcome::Answered(reply)) => reply.split([':', '：']).next().unwrap_or_default().to_owned(),
+        Some(Outcome::Answered(reply)) => reply.split(lang.pick(": ", "：")).next().unwrap_or_default().to_owned(),
         Some(Outcome::Unknown) => lang.pick("gave up", "已放弃").to_owned(),
         Some(Outcome::Pending) => lang.pick("waits", "在等待").to_owned(),
         None => lang.pick("no request", "没有请求").to_owned(),

@@ -161,7 +161,7 @@ impl<'a> Situation<'a> {
         let listed = targets.filter_map(|(message, capsule)| {
             let [from, to] = [message.from, message.to].map(|id| &staging.scene.nodes[id.index()].name);
             let capsule = capsule.as_ref().filter(|_| self.picture.draws(from) && self.picture.draws(to))?;
-            Some((message.id.0.to_string(), format!("{from} → {to} {}", events::label(capsule))))
+            Some((message.id.0.to_string(), format!("{from} → {to}: {}", events::label(capsule))))
         });
         listed.collect()
     }

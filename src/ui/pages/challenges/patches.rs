@@ -102,8 +102,8 @@ impl Controller {
             (Class::Useless { why, .. }, attack) => {
                 if attack == Some(Attack::Stored) {
                     add((
-                        "Your latest moves do no harm here, so this run shows the first round's trick, timed for the patch.",
-                        "你最近的操作在这里没有造成损害，所以这次运行演示的是第一回合的手法，并按这个补丁调整了时机。",
+                        "Your moves were made for another program and miss this one, so this run shows the first round's trick, timed anew.",
+                        "你的操作是针对另一个程序的，在这里没有打中，所以这次运行演示的是第一回合的手法，并重新调整了时机。",
                     ));
                 }
                 add(*why);

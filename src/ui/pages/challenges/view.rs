@@ -203,7 +203,7 @@ impl Controller {
         html! {
             <>
                 <h1 tabindex="-1">
-                    if let Some(patch) = system.patch.filter(|_| self.open_dare().is_none()) { { say!(lang, "Break “{}”", "弄坏“{}”", in_lang(patch.name, lang)) } }
+                    if let Some(patch) = system.patch { { say!(lang, "Break “{}”", "弄坏“{}”", in_lang(patch.name, lang)) } }
                     else { { in_lang(system.challenge.title, lang) } }
                 </h1>
                 <p>{ self.plain(premise, lang) }</p>

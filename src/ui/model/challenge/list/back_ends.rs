@@ -41,8 +41,8 @@ pub static LWW: Challenge = Challenge {
         pace: Pace::stopping_at(&[Pattern::note("learned")]),
         best_moves: 2,
         system: (
-            "Two servers, called replicas, each add to their own copy of a total. They compare it twice a second, and the newer total wins.",
-            "两台服务器（叫作副本）各自在自己的那份总数上累加。它们每秒比对两次，较新的总数获胜。",
+            "Two servers, called replicas, each add to their own copy of a total, so far 5. They compare it twice a second, and the newer total wins.",
+            "两台服务器（叫作副本）各自在自己的那份总数上累加，目前是 5。它们每秒比对两次，较新的总数获胜。",
         ),
         goal: ("An addition is missing from the total", "总数里少了一次加法"),
         harm: harms::lost_addition,

@@ -77,7 +77,7 @@ pub static EARLY_DELETE: Challenge = Challenge {
         Line::step("A1", ("ask the database", "查数据库"), "query"),
         Line::step("A1", ("refill the cache", "回填缓存"), "store"),
         Line::step("A2", ("empty the cache", "清空缓存"), "delete"),
-        Line::step("A2", ("then raise the price", "再写入新价格"), "write"),
+        Line::step("A2", ("then raise price", "再写入新价格"), "write"),
     ],
     terms: &[Term::new(("miss", "未命中"), ("the cache has no price", "缓存里没有价格"))],
     first: FIRST,
@@ -102,7 +102,7 @@ pub static EARLY_DELETE: Challenge = Challenge {
             settings: "variant=none",
             program: &[
                 Line::step("A2", ("raise the price", "写入新价格"), "write"),
-                Line::step("A2", ("then empty the cache", "再清空缓存"), "delete"),
+                Line::step("A2", ("then empty cache", "再清空缓存"), "delete"),
             ],
             event: Some(Pattern::note("deleted")),
             settles_in: Micros::from_s(1),

@@ -13,7 +13,7 @@ const CUT_OFF: Tool = Tool::new(("Cut a server off", "隔离服务器"), "partit
     .repaired_by(("Reconnect {0}", "重新接通 {0}"), "heal all");
 
 const VOTE: Line = Line::in_text((
-    "vote only for a log as new: by last term, then by length",
+    "vote for no older log: compare last terms, then lengths",
     "只投票给不旧于自己的日志：先比末尾任期，再比长度",
 ));
 const COPY: Line =

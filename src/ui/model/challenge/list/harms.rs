@@ -25,8 +25,8 @@ pub fn charged_twice(it: Reading) -> Harm {
     let charges = it.notes("charged");
     let payments = distinct(charges.iter().map(|note| note.number("sequence"))).len();
     Harm::new(
-        (it.lang.pick("payments charged", "已扣款的付款"), payments),
-        (it.lang.pick("charges", "扣款次数"), charges.len()),
+        (it.lang.pick("payments taken", "已收的付款"), payments),
+        (it.lang.pick("times charged", "扣款次数"), charges.len()),
     )
     .parted_if(charges.len() > payments, &["S"])
 }
@@ -68,7 +68,7 @@ pub fn false_alarm(it: Reading) -> Harm {
         ),
         None => ("–".to_owned(), "–"),
     };
-    Harm::new((lang.pick("the alarm", "警报"), belief), (lang.pick("in fact", "实际上"), fact))
+    Harm::new((lang.pick("the alarm said", "警报说"), belief), (lang.pick("in fact", "实际上"), fact))
         .parted_if(wrong.is_some(), &["M"])
 }
 
@@ -247,7 +247,7 @@ pub fn old_token(it: Reading) -> Harm {
 pub fn lost_update(it: Reading) -> Harm {
     let (lang, writes) = (it.lang, it.notes("wrote"));
     let number = writes.last().map_or(0, |note| note.number("new"));
-    Harm::new((lang.pick("times 1 was added", "加 1 的次数"), writes.len()), (lang.pick("the number", "数值"), number))
+    Harm::new((lang.pick("additions of 1", "加 1 的次数"), writes.len()), (lang.pick("the number", "数值"), number))
         .parted_if(it.is_solved, &["S"])
 }
 
@@ -281,7 +281,7 @@ pub fn leader_lacks_write(it: Reading) -> Harm {
     let committed = it.notes("committed").iter().map(|note| note.number("index")).max().unwrap_or(0);
     let leader = it.notes("became-leader").pop().map(|note| note.node).unwrap_or_default();
     let fact = (say!(lang, "the leader {leader}", "领导者 {leader}"), lacks_or_has(it, committed > 0));
-    Harm::new((lang.pick("writes committed", "已提交的写入"), committed), fact).parted_if(it.is_solved, &[leader])
+    Harm::new((lang.pick("entries committed", "已提交的条目"), committed), fact).parted_if(it.is_solved, &[leader])
 }
 
 pub fn two_values(it: Reading) -> Harm {

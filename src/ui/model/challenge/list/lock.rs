@@ -26,10 +26,7 @@ const FIRST: Round = Round {
     ],
     pace: Pace::stopping_at(&[Pattern::ANSWER]),
     best_moves: 4,
-    system: (
-        "Each holder of the lock gets a higher number, its token.",
-        "锁的每个持有者都会得到一个更大的编号：令牌。",
-    ),
+    system: ("Each new holder gets a higher number, its token.", "每个新的持有者都得到更大的编号：令牌。"),
     goal: ("The storage accepts an older token after a newer one", "存储在较新的令牌之后接受了较旧的令牌"),
     harm: harms::old_token,
     hints: [
@@ -119,7 +116,7 @@ pub static BREAK_TOKEN: Challenge = Challenge {
             program: &[
                 LEASE,
                 Line::in_text((
-                    "storage: refuse a write if an earlier write had a higher token",
+                    "storage: refuse a write after a write with a higher token",
                     "存储：如果之前的写入带过更大的令牌，就拒绝写入",
                 )),
             ],
@@ -133,7 +130,7 @@ pub static BREAK_TOKEN: Challenge = Challenge {
             program: &[
                 LEASE,
                 Line::in_text((
-                    "storage: refuse a request if an earlier one had a higher token",
+                    "storage: refuse any request after one with a higher token",
                     "存储：如果之前的请求带过更大的令牌，就拒绝请求",
                 )),
             ],

@@ -71,6 +71,12 @@ const FIRST: Round = Round {
 
 const PROMISE_IN_MEMORY: Round = Round {
     task: "break-promise",
+    picture: Picture::new(
+        &["P1 - P2", "A1 A2 A3"],
+        116.0,
+        &[PlateRows::of("A", &["promised", "vote"]), PlateRows::of("P", &["learned|wish"])],
+    )
+    .without_links_in_rows(),
     tools: &[PROPOSE_1, PROPOSE_2, Tool::DROP, Tool::crash(("Crash an acceptor", "让接受者\u{200b}崩溃"), "A1 A2 A3")],
     pace: Pace::stopping_at(&[Pattern::ANSWER, Pattern::note("proposed")]),
     best_moves: 5,
@@ -84,6 +90,7 @@ const PROMISE_IN_MEMORY: Round = Round {
             "让两者都提议，丢弃 P2 发给 A3 的消息。等 P1 请求投票时，让 A2 崩溃并重启。然后继续。",
         ),
     ],
+    evidence: Some(Pattern::note("learned").of("P2")),
     flaw: (
         "An acceptor forgot a promise in a restart, and voted in an earlier attempt. The later proposer had relied on that promise, and never heard of the vote.",
         "一个接受者重启后忘了承诺，给更早的尝试投了票。后来的提议者信了那个承诺，对这一票毫不知情。",
