@@ -11,6 +11,11 @@ globalThis.ahead = (() => {
   };
   const ofLesson = page === "lesson" && lesson && files[`/${lesson}`];
   const wanted = { ...files.all, ...(page ? ofLesson : files["/"]) };
+  if (page === "challenges") {
+    // The first challenge is next for somebody who has solved none.
+    const isFirst = lesson === "next" && !kept("netsplit.challenges");
+    Object.assign(wanted, files.challenges, lesson && files[`/${isFirst ? "retry" : lesson}`]);
+  }
   const has = (key) => new RegExp(`[?&]${key}=`).test(location.hash);
   if (ofLesson) {
     // A lesson that does not open by playing itself waits for this chunk.

@@ -83,14 +83,14 @@ fn ChunkPage(props: &ChunkPageProps) -> Html {
     let placeholder = use_chunks(match props.chunk {
         Chunk::Home => &[Chunk::Home],
         chunks::STORY_CHUNK => &[chunks::STORY_CHUNK, Chunk::Actions, Chunk::Tools],
-        chunks::CHALLENGES_CHUNK => &[chunks::CHALLENGES_CHUNK, Chunk::Actions],
+        chunks::CHALLENGES_CHUNK => &[chunks::CHALLENGES_CHUNK],
         _ => &[Chunk::Lesson(DESIGN), chunks::DESIGNER_CHUNK, Chunk::Actions],
     });
     let page = match props.chunk {
         _ if placeholder.is_some() => None,
         Chunk::Home => HOME_SLOT.get().map(|home| (home.page)(lang)),
         chunks::STORY_CHUNK => STORY_SLOT.get().map(|story| (story.page)()),
-        chunks::CHALLENGES_CHUNK => CHALLENGES_SLOT.get().map(|page| page()),
+        chunks::CHALLENGES_CHUNK => CHALLENGES_SLOT.get().map(|challenges| (challenges.page)()),
         _ => DESIGNER_SLOT.get().map(|designer| (designer.page)()),
     };
     page.unwrap_or_else(|| html! { <Shell class="page">{ placeholder.unwrap_or_default() }</Shell> })

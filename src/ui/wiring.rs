@@ -17,7 +17,7 @@ use super::lesson_page::panels_chunk::Panels;
 use super::lesson_page::tools_chunk::{TOOLS_CHUNK, TOOLS_SLOT, Tools, ToolsChunk};
 use super::lesson_page::views::inspector::{INSIDE, INSIDE_SLOT, Inside};
 use super::lesson_page::views::layout::ADDING_SLOT;
-use super::pages::challenges::{CHALLENGES, CHALLENGES_SLOT, DrawChallenges};
+use super::pages::challenges::{CHALLENGES, CHALLENGES_SLOT, ChallengesParts};
 use super::pages::class::{self, CLASS, ClassParts};
 use super::pages::designer::{DESIGNER, DESIGNER_SLOT, DesignerParts};
 use super::pages::home::{self, HOME, Home};
@@ -104,7 +104,7 @@ kit::chunk! {
 kit::chunk! {
     challenges;
     /// The pages of the challenges.
-    fn fetch_challenges() -> &'static DrawChallenges { &CHALLENGES }
+    fn fetch_challenges() -> &'static ChallengesParts { &CHALLENGES }
 }
 
 /// The chunks that [`load`] knows.

@@ -32,6 +32,8 @@ pub enum Budget {
     Further,
     /// The additional download for opening a lesson's lab (its experiments and searches).
     Lab,
+    /// A first visit to a challenge.
+    Challenge,
     /// The workshop's chunk, the interpreter and the editor.
     Workshop,
 }
@@ -48,6 +50,7 @@ impl Budget {
             Self::Whole => 1209 * 1024,
             Self::Further => 108 * 1024,
             Self::Lab => 265 * 1024,
+            Self::Challenge => 577 * 1024,
             Self::Workshop => 702 * 1000,
         }
     }
@@ -62,6 +65,7 @@ impl Budget {
             Self::Whole => "whole first visit to",
             Self::Further => "going on to",
             Self::Lab => "the lab of",
+            Self::Challenge => "a challenge on",
             Self::Workshop => "opening the",
         }
     }
@@ -117,6 +121,15 @@ pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<Strin
         (Budget::Further, further),
         (Budget::Lab, lab),
     ]
+}
+
+/// The files of a first visit to a challenge on a lesson. Its address is in the home page.
+pub fn challenge_files(site: &Site, page: &Page, lesson: &str) -> (Budget, BTreeSet<String>) {
+    let chunks = plan::needs(&page.chunks, plan::CHALLENGES).into_iter().chain([plan::CHALLENGES]);
+    let mut files = first_visit(site, page, lesson);
+    files.retain(|file| !file.ends_with("index.html"));
+    files.extend(chunks.filter_map(|name| page.file(name)).chain(["index.html"]).map(str::to_owned));
+    (Budget::Challenge, files)
 }
 
 /// The files that only the workshop loads.
@@ -234,6 +247,7 @@ mod tests {
     fn site_and_page() -> (Site, Page) {
         let names = [
             "actions",
+            "challenges",
             "lab",
             "links",
             "panels",
@@ -311,6 +325,9 @@ mod tests {
         assert_eq!(Vec::from_iter(first), expected);
         assert_eq!(Vec::from_iter(further), ["raft.wasm"]);
         assert_eq!(Vec::from_iter(lab), ["lab.wasm", "links.wasm", "raft_lab.wasm"]);
+        let challenge = challenge_files(&site, &page, "raft").1;
+        let added = challenge.iter().filter(|file| !expected.contains(&file.as_str()));
+        assert_eq!(Vec::from_iter(added), ["challenges.wasm", "index.html", "links.wasm"]);
         let own = ["workshop.wasm", "workshop/python-1.wasm", "workshop/start.js"];
         assert_eq!(Vec::from_iter(workshop_files(&site, &page).1), own);
     }
@@ -325,6 +342,7 @@ mod tests {
             Budget::Whole,
             Budget::Further,
             Budget::Lab,
+            Budget::Challenge,
             Budget::Workshop,
         ] {
             let most = budget.bytes_max();

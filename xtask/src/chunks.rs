@@ -127,7 +127,9 @@ fn optimisation_jobs(chunks: &Chunks) -> Vec<(String, &'static [&'static str])> 
     let lessons = plan::lessons(chunks);
     let is_in_first_visit = |name: &&String| {
         let needed = |lesson: &&str| plan::needs(chunks, lesson).contains(&name.as_str());
-        *name == plan::ACTIONS || lessons.contains(&name.as_str()) || lessons.iter().any(needed)
+        [plan::ACTIONS, plan::CHALLENGES].contains(&name.as_str())
+            || lessons.contains(&name.as_str())
+            || lessons.iter().any(needed)
     };
     let (first, rest): (Vec<_>, Vec<_>) = chunks.keys().partition(is_in_first_visit);
     let page = (format!("{PAGE}_bg"), &SMALL[..]);

@@ -38,8 +38,8 @@ const PRACTICE: &str = "practice";
 pub const PRACTICE_OF: &str = "_practice";
 /// The chunk of *My story*.
 const STORY: &str = "story";
-/// The chunk of the challenges.
-const CHALLENGES: &str = "challenges";
+/// The chunk of the challenges. A first visit may wait for it, so it has its own copy of what it uses of other pages.
+pub const CHALLENGES: &str = "challenges";
 /// The chunk that answers the reader in a lesson. The first action waits for it, so it needs no other but [`SHARED`].
 pub const ACTIONS: &str = "actions";
 /// The chunk of menus, dialogs, presenter mode and frames.
@@ -172,12 +172,12 @@ fn common_chunk(needed_by: &BTreeSet<String>) -> &str {
         return LAB;
     }
     // The chunks that take copies are among these only for a piece with variables, which cannot be copied.
-    let is_in_lesson_page = names
-        .clone()
-        .any(|name| [TOOLS, PANELS, READING, STORY, CHALLENGES].contains(&name) || is_practice_chunk(name));
+    let is_in_lesson_page =
+        names.clone().any(|name| [TOOLS, PANELS, READING, STORY].contains(&name) || is_practice_chunk(name));
     match (names.any(is_lab_chunk), is_in_lesson_page) {
+        _ if needed_by.contains(HOME) && needed_by.contains(CHALLENGES) => SHARED,
         _ if needed_by.contains(HOME) => BASE,
-        _ if needed_by.contains(LINKS) => LINKS,
+        _ if needed_by.contains(LINKS) || needed_by.contains(CHALLENGES) => LINKS,
         (true, true) => PARTS,
         (true, false) => ANALYSIS,
         (false, true) => FACES,
@@ -214,7 +214,8 @@ fn dependencies(chunk: &str) -> Vec<&str> {
         HOME => vec![SHARED, BASE],
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
-        PANELS | TOOLS | PRACTICE | CHALLENGES => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
+        CHALLENGES => vec![SHARED, LINKS],
+        PANELS | TOOLS | PRACTICE => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
         READING => [dependencies(PANELS), vec![PANELS]].concat(),
         STORY => [dependencies(TOOLS), vec![TOOLS]].concat(),
         LAB => vec![SHARED, BASE, LINKS, PARTS, ANALYSIS],

@@ -128,6 +128,7 @@ fn startup_html(public: &str, page: &Page) -> String {
     lines.extend([
         line("/", files(&[HOME_LESSON, plan::HOME])),
         line("actions", files(&[plan::ACTIONS])),
+        line("challenges", files(&[plan::CHALLENGES])),
         line("links", files(&[plan::LINKS])),
         line("tools", files(&[plan::TOOLS])),
         line("panels", files(&[plan::PANELS])),

@@ -4,6 +4,7 @@
 //! The payment plays until its reply is half way back, and waits. Once the reply is dropped, the client times out and
 //! retries. [`Phase`] tracks this. The lesson's usual picture is cut down to the client and the service.
 
+use super::challenges::CHALLENGES_SLOT;
 use crate::checks::Verdict;
 use crate::i18n::Lang;
 use crate::lessons::Opening;
@@ -12,7 +13,7 @@ use crate::session::Session;
 use crate::sim::{Input, Micros};
 use crate::strings::HomeStrings;
 use crate::ui::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
-use crate::ui::browser::chunks::Chunk;
+use crate::ui::browser::chunks::{CHALLENGES_CHUNK, Chunk, saves_data};
 use crate::ui::browser::deferred::{Deferred, is_beginning};
 use crate::ui::browser::site_url;
 use crate::ui::model::challenge::setup;
@@ -24,6 +25,7 @@ use crate::ui::stage::{Painter, Pick, Stage};
 use crate::ui::widgets::icons::{Sign, icon};
 use kit::board::{Card, Staging};
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
@@ -176,7 +178,10 @@ impl Component for Hero {
         true
     }
 
-    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
+        if is_first && !saves_data() {
+            spawn_local(fetch_next_challenge());
+        }
         if let Some(moves) = self.solution() {
             // The challenge's own page warns of refused storage.
             record(&challenge_id(ctx.props().opening), moves);
@@ -326,6 +331,14 @@ impl Hero {
                 }
             </p>
         }
+    }
+}
+
+/// Fetches what the page's main button leads to. A failure is ignored, since the challenge asks again.
+async fn fetch_next_challenge() {
+    let _ = CHALLENGES_CHUNK.fetch().await;
+    if let Some(lesson) = CHALLENGES_SLOT.get().and_then(|challenges| (challenges.next_lesson)()) {
+        Chunk::Lesson(lesson).ahead();
     }
 }
 

@@ -40,10 +40,12 @@ const BOX_PADDING: f64 = 3.0;
 const TICK_INSET: f64 = 4.0;
 const LEFT_BUTTON: i16 = 0;
 
+type BuildBoard = fn(&Staging, &Marks, &Layout, Showing) -> (Board, DrawnMarks);
+
 /// The parts of the stage that come with the chunk `actions`.
 pub struct Gestures {
     pub(super) pointer: fn(&mut Stage, &StageProps, &PointerEvent) -> bool,
-    pub(super) board: fn(&Staging, &Marks, &Layout, Showing) -> (Board, DrawnMarks),
+    pub(super) board: BuildBoard,
     pub(super) overlay: fn(&Stage, &StageProps) -> Html,
 }
 
@@ -51,6 +53,11 @@ pub struct Gestures {
 pub(in crate::ui) static GESTURES_SLOT: Slot<Gestures> = Slot::new();
 
 pub static GESTURES: Gestures = Gestures { pointer: Stage::pointer, board, overlay: Stage::overlay };
+
+/// Filled by a page that needs the layout of a resting stage, but nothing else of that chunk.
+pub(in crate::ui) static RESTING_BOARD_SLOT: Slot<BuildBoard> = Slot::new();
+
+pub(in crate::ui) static RESTING_BOARD: BuildBoard = board;
 
 /// Builds the board. On a narrow, paused stage without a message list, a message may be drawn away from its link. So
 /// while messages can be caught, each label also names the recipient.

@@ -36,7 +36,7 @@ use crate::ui::browser::animation::is_touch;
 use crate::ui::browser::prose::Prose;
 use crate::ui::browser::size::Watch;
 use crate::ui::stage::terms::{Named, Part, legend};
-use gestures::{GESTURES_SLOT, Press};
+use gestures::{GESTURES_SLOT, Press, RESTING_BOARD_SLOT};
 use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging};
 use std::rc::Rc;
 use web_sys::Element;
@@ -324,8 +324,8 @@ impl Stage {
             name_of: &name_of,
         };
         let (staging, marks) = (&*props.staging, props.marks.clone().unwrap_or_default());
-        let (mut board, marks) = match GESTURES_SLOT.get() {
-            Some(gestures) => (gestures.board)(staging, &marks, &self.layout, showing),
+        let (mut board, marks) = match GESTURES_SLOT.get().map(|it| &it.board).or(RESTING_BOARD_SLOT.get()) {
+            Some(build) => build(staging, &marks, &self.layout, showing),
             None => (Board::moving(staging, &self.layout, showing), DrawnMarks::default()),
         };
         self.hinted = node_for_hint(&board, staging).filter(|_| props.coach);

@@ -144,6 +144,31 @@ export default {
     assert.deepEqual(await findings(page), []);
   },
 
+  async 'a challenge asks for all its files while its page is read, and the home page fetches the first one ahead'(visits) {
+    const before = () => {
+      const { fetch } = globalThis;
+      globalThis.chunks = [];
+      globalThis.fetch = (what, ...rest) => {
+        const [, name] = /([\w-]+)-\w+\.wasm$/.exec(what) ?? [];
+        if (name) globalThis.chunks.push(document.readyState === 'loading' ? name : `late ${name}`);
+        return fetch(what, ...rest);
+      };
+    };
+    const chunks = ({ page }) => page.evaluate(() => globalThis.chunks.toSorted());
+    for (const [path, lesson] of [['#/challenges/next', 'retry'], ['#/challenges/raft/break-log', 'raft']]) {
+      const visit = await visits.visit({ ...LAPTOP, calm: true, before, path });
+      await visit.page.locator('[data-role=tool]').first().click();
+      await visit.page.waitForURL(/run=/);
+      assert.deepEqual(await chunks(visit), ['challenges', 'links', 'netsplit-web', lesson, 'shared']);
+    }
+    const home = await visits.visit({ ...LAPTOP, calm: true, before, path: '#/' });
+    await home.page.waitForFunction(() => globalThis.chunks.includes('late challenges'));
+    const ahead = await chunks(home);
+    await home.page.locator('[data-role=challenges]').click();
+    await heading(home.page, 'Charge a customer twice');
+    assert.deepEqual(await chunks(home), ahead);
+  },
+
   async 'a damaged address gets a message'(visits) {
     const visit = await visits.visit({ ...LAPTOP, calm: true, path: '#/challenges/retry/charged-tw' });
     const alert = (hasText) => visit.page.getByRole('alert').filter({ hasText }).waitFor();

@@ -77,7 +77,7 @@ export default {
     await page.locator('.map .tile__link[href$="/voting"]').click();
     await waitForLesson(page, 'Voting');
     assert.ok(await isMarked(page), 'it is the same page');
-    assert.deepEqual(names, ['paxos', 'retry', 'consistent-hashing', 'voting'], 'each chunk is fetched once');
+    assert.deepEqual(names.toSorted(), ['challenges', 'consistent-hashing', 'paxos', 'retry', 'voting'], 'each chunk is fetched once');
   },
 
   async 'a first visit fetches its lesson and no other, and one to a card shows its partition before anything is pressed'(visits) {

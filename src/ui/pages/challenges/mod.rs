@@ -14,21 +14,34 @@ use crate::ui::browser::sheet::Sheet;
 use crate::ui::browser::site_url;
 use crate::ui::browser::storage::use_other_tabs;
 use crate::ui::model::challenge::address::{self, Asked, Links};
+use crate::ui::model::challenge::list;
 use crate::ui::site::challenge_progress::progress;
 use crate::ui::site::shell::Shell;
+use crate::ui::stage::gestures::{RESTING_BOARD, RESTING_BOARD_SLOT};
 use controller::Controller;
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../../static/challenges.css");
 
-/// Draws the page, which reads its address itself.
-pub(in crate::ui) type DrawChallenges = fn() -> Html;
+/// The chunk's function table.
+pub(in crate::ui) struct ChallengesParts {
+    /// Draws the page, which reads its address itself.
+    pub page: fn() -> Html,
+    /// The lesson of the first challenge that is not solved.
+    pub next_lesson: fn() -> Option<&'static str>,
+}
 
 /// Filled by the chunk `challenges`.
-pub(in crate::ui) static CHALLENGES_SLOT: Slot<DrawChallenges> = Slot::new();
+pub(in crate::ui) static CHALLENGES_SLOT: Slot<ChallengesParts> = Slot::new();
 
 /// The chunk.
-pub(in crate::ui) static CHALLENGES: DrawChallenges = || html! { <><Sheet css={STYLE} /><Page /></> };
+pub(in crate::ui) static CHALLENGES: ChallengesParts = ChallengesParts {
+    page: || {
+        RESTING_BOARD_SLOT.fill(&RESTING_BOARD);
+        html! { <><Sheet css={STYLE} /><Page /></> }
+    },
+    next_lesson: || Some(list::unsolved(&progress())?.lesson),
+};
 
 #[component]
 fn Page() -> Html {
