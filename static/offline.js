@@ -242,6 +242,8 @@ function pageAt(url) {
 // everything; it shows all that they show, at this address.
 function atRoot(page, url) {
   if (url.hash) return ROOT.href + url.hash;
-  const [, lang, id] = /^(zh-CN\/)?(?:([\w-]+)\/)?$/.exec(page) ?? [];
-  return `${ROOT.href}#/${id ? `lesson/${id}` : ''}${lang ? '?lang=zh-CN' : ''}`;
+  const [, lang, id] = /^(zh-CN\/)?(?:([\w/-]+)\/)?$/.exec(page) ?? [];
+  // A challenge's folder is its route.
+  const route = id?.includes('/') ? id : id && `lesson/${id}`;
+  return `${ROOT.href}#/${route ?? ''}${lang ? '?lang=zh-CN' : ''}`;
 }

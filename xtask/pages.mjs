@@ -1,15 +1,16 @@
-// Opens the built site in a browser and keeps what each address shows first: `node pages.mjs DIST OUT LESSON...`.
+// Opens the built site in a browser and keeps what each address shows first: `node pages.mjs DIST OUT CHALLENGE LESSON...`.
 //
-// For the home page and for each lesson, in each language, it writes OUT/<name>.<language>.html, whose first lines
-// are the title, the description and the minutes that it takes, and DIST/pictures/<name>.<language>.png, the picture
-// that a chat or a search engine shows of it.
+// For the home page, the first challenge and each lesson, in each language, it writes OUT/<name>.<language>.html,
+// whose first lines are the title, the description and the minutes that it takes, and
+// DIST/pictures/<name>.<language>.png, the picture that a chat or a search engine shows of it.
 
 import { mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { record } from './recording.mjs';
 import { launch } from '../tests/e2e/support/browser.mjs';
 import { serve } from '../tests/e2e/support/server.mjs';
 
-const [dist, out, ...lessons] = process.argv.slice(2);
+const [dist, out, challenge, ...lessons] = process.argv.slice(2);
 const LANGUAGES = ['en', 'zh-CN'];
 const SCREEN = { width: 1280, height: 800 };
 const PHONE = { width: 390, height: 844 };
@@ -18,7 +19,7 @@ const CARD = { width: 1200, height: 630 };
 
 const site = await serve(dist);
 const browser = await launch();
-await mkdir(out, { recursive: true });
+await mkdir(dirname(join(out, challenge)), { recursive: true });
 await mkdir(join(dist, 'pictures'), { recursive: true });
 try {
   for (const lang of LANGUAGES) await inLanguage(lang);
@@ -42,15 +43,27 @@ async function inLanguage(lang) {
   await page.goto(`${site.address}#/guide`);
   await page.waitForSelector('.tile');
   const abouts = await page.evaluate(listedLessons);
-  await page.goto(site.address);
-  await page.waitForSelector('.map .tile');
-  await page.waitForSelector('.glimpse .stage svg');
+  const open = async (size) => {
+    // A dropped reply solves the first challenge, which the home page would then show.
+    await page.evaluate(() => localStorage.clear());
+    await page.goto(site.address);
+    await page.waitForSelector('.map .tile');
+    await page.waitForSelector('.glimpse .stage svg');
+    await resize(page, size);
+  };
+  const still = (markup) => page.evaluate(asPicture, [`<svg class="stage__svg">${markup}</svg>`, false]).then((svg) => svg.replace(/^<svg[^>]*>|<\/svg>$/g, ''));
+  const recording = JSON.stringify(await record(page, { open, wide: SCREEN, tall: PHONE, still })).replaceAll('</', '<\\/');
+  await open(SCREEN);
   const home = await page.evaluate(() => ({
     title: document.title,
     description: document.querySelector('.hero__more').textContent,
     minutes: '',
   }));
-  await keep(page, 'home', lang, home);
+  await keep(page, 'home', lang, { ...home, isPressable: true, after: `<script type="application/json" id="recording">${recording}</script>` });
+  await page.goto(`${site.address}#/${challenge}`);
+  await page.reload();
+  await page.waitForSelector('.challenge .stage svg');
+  await keep(page, challenge, lang, { ...(await page.evaluate(shownChallenge)), minutes: '', isPressable: true });
   for (const id of lessons) {
     await page.goto(`${site.address}#/lesson/${id}`);
     await page.reload();
@@ -83,6 +96,17 @@ function listedLessons() {
   return Object.fromEntries([...document.querySelectorAll('.tile')].map(about));
 }
 
+/** What the page of a challenge says of it. The height of its stage moves from an attribute into a style sheet. */
+function shownChallenge() {
+  const heading = document.querySelector('.challenge h1');
+  return {
+    title: `${heading.textContent} · Netsplit`,
+    heading: heading.textContent,
+    description: heading.nextElementSibling.textContent,
+    before: `<style>.challenge{${document.querySelector('.challenge').style.cssText}}</style>`,
+  };
+}
+
 /**
  * What the page shows, with the parts of a lesson in the order in which a phone has them: while the file comes, what
  * is there already then stays where it is.
@@ -104,20 +128,27 @@ function inOrder(tall) {
   for (const panel of body.querySelectorAll('.dropdown__panel')) panel.replaceChildren();
   // The switch to the logs has its style in a later chunk, and would fill a whole row without it.
   body.querySelector('.logs-switch')?.remove();
+  return body.innerHTML;
+}
+
+/** Markup in which each stage is a small picture. Only where `early.js` answers can its parts be pressed. */
+function asPicture([markup, isPressable]) {
+  const body = Object.assign(document.createElement('body'), { innerHTML: markup });
   for (const styled of body.querySelectorAll('[style]')) styled.removeAttribute('style');
   // Fractions of a pixel on the stage compress badly. Small numbers stay, since pictograms are drawn on a fine grid.
   const fractional = /(?<![\d.])([3-9]\d|\d{3,})\.\d+(?![\d.])/g;
-  for (const shape of body.querySelectorAll('.stage svg *')) {
+  // A timer's ring begins a fraction of a pixel from its end, and would vanish.
+  for (const shape of body.querySelectorAll('svg.stage__svg :not(.arc)')) {
     for (const name of ['d', 'x', 'y', 'cx', 'cy', 'width', 'height', 'transform'].filter((it) => shape.hasAttribute(it))) {
       shape.setAttribute(name, shape.getAttribute(name).replace(fractional, (number) => String(Math.round(Number(number)))));
     }
   }
-  // Until the app runs, the stage is a picture: nothing on it can be pressed.
-  for (const target of body.querySelectorAll('.stage svg [class*=__hit]')) target.remove();
-  for (const part of body.querySelectorAll('.stage svg, .stage svg *')) {
-    for (const name of part.getAttributeNames().filter((it) => /^(aria-|role$|tabindex$|data-(pick|from|to)$)/.test(it))) part.removeAttribute(name);
+  for (const target of isPressable ? [] : body.querySelectorAll('svg.stage__svg [class*=__hit]')) target.remove();
+  const isOfApp = (name) => /^(aria-|role$|tabindex$|data-(from|to)$)/.test(name) || (name === 'data-pick' && !isPressable);
+  for (const part of body.querySelectorAll('svg.stage__svg, svg.stage__svg *')) {
+    for (const name of part.getAttributeNames().filter(isOfApp)) part.removeAttribute(name);
   }
-  for (const stage of body.querySelectorAll('.stage svg')) stage.setAttribute('aria-hidden', 'true');
+  for (const stage of body.querySelectorAll('svg.stage__svg')) stage.setAttribute('aria-hidden', 'true');
   // Only browsers that cannot run the app give an icon the focus.
   for (const icon of body.querySelectorAll('[focusable]')) icon.removeAttribute('focusable');
   return body.innerHTML.replaceAll(/><\/(path|rect|circle|line)>/g, '/>');
@@ -134,7 +165,8 @@ async function keep(page, name, lang, about) {
   await resize(page, PHONE);
   const tall = await page.$eval('.stage svg', (stage) => stage.outerHTML);
   await resize(page, SCREEN);
-  const body = await page.evaluate(inOrder, tall);
+  const shown = await page.evaluate(asPicture, [await page.evaluate(inOrder, tall), about.isPressable]);
+  const body = (about.before ?? '') + shown + (about.after ?? '');
   const lines = [about.title, about.heading ?? about.title, about.description, about.minutes, body];
   await writeFile(join(out, `${name}.${lang}.html`), lines.join('\n'));
   await resize(page, CARD);

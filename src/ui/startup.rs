@@ -11,7 +11,7 @@ use super::browser::site_url;
 use super::browser::texts;
 use super::lesson_page::prepared::prepare;
 use super::lesson_page::{autoplays, needs_links};
-use super::model::route::{Route, asks_designer};
+use super::model::route::{Route, asks_challenges, asks_designer};
 use super::pages::home::FIRST;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -44,6 +44,10 @@ async fn fetch_initial_content() -> Option<&'static str> {
     let hash = site_url::asked();
     match Route::parse(&hash) {
         _ if asks_designer(&hash) => None,
+        // Only the first challenge has a pre-rendered page.
+        _ if asks_challenges(&hash) && site_url::is_prerendered() => {
+            fetch_all(&[chunks::CHALLENGES_CHUNK, Chunk::Lesson(FIRST)]).await.ok().and(None)
+        }
         Route::Home => {
             fetch_all(&[Chunk::Home, Chunk::Lesson(FIRST)]).await.ok()?;
             Some(FIRST)

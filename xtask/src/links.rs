@@ -76,7 +76,7 @@ impl Links {
             let href = self.href(&path(name, lang));
             let _ = writeln!(head, "<link rel=\"alternate\" hreflang=\"{tag}\" href=\"{href}\">");
         }
-        if snapshot.name != HOME && self.oembed(snapshot).is_some() {
+        if snapshot.lesson().is_some() && self.oembed(snapshot).is_some() {
             let href = self.href(&format!("{OEMBED}/{name}.{lang}.json"));
             let _ = writeln!(
                 head,
@@ -118,8 +118,8 @@ impl Links {
         ];
         if name != HOME {
             fields.push(("learningResourceType", "interactive simulation".to_owned()));
-            fields.push(("timeRequired", format!("PT{minutes}M")));
         }
+        fields.extend(snapshot.lesson().map(|_| ("timeRequired", format!("PT{minutes}M"))));
         let line = |(key, value): &(&str, String)| format!("{}:{}", json_string(key), json_string(value));
         let lines: Vec<String> = fields.iter().map(line).collect();
         format!("{{{},\"isAccessibleForFree\":true}}", lines.join(","))
@@ -151,12 +151,12 @@ impl Links {
     }
 
     /// The list of pages for search engines. `None` where whole addresses are not known.
-    pub fn sitemap(&self, lessons: &[String]) -> Option<String> {
+    pub fn sitemap(&self, names: &[&str]) -> Option<String> {
         let Self::Absolute(site) = self else { return None };
         let mut out = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
             <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\" xmlns:xhtml=\"http://www.w3.org/1999/xhtml\">\n"
             .to_owned();
-        for name in [HOME].into_iter().chain(lessons.iter().map(String::as_str)) {
+        for name in names {
             let others: String = LANGS
                 .iter()
                 .map(|lang| {
@@ -252,7 +252,7 @@ mod tests {
         let frame = "<iframe src=\\\"https://a.example/zh-CN/raft/#/lesson/raft?embed=1\\\"".replace('<', "\\u003c");
         assert!(oembed.contains(&frame), "{oembed}");
         assert_eq!(oembed.matches("489").count(), 2, "{oembed}");
-        let sitemap = links.sitemap(&["raft".into()]).unwrap();
+        let sitemap = links.sitemap(&[HOME, "raft"]).unwrap();
         assert_eq!(sitemap.matches("<loc>").count(), 4);
         assert!(sitemap.contains("<loc>https://a.example/zh-CN/raft/</loc>"), "{sitemap}");
         for links in [Links::Relative, Links::Path("/sub/".into())] {

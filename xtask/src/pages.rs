@@ -1,4 +1,5 @@
-//! Prerendered pages that are readable before the wasm loads: the home page, and one for each lesson and language.
+//! Prerendered pages that are readable before the wasm loads: the home page, the first challenge and the lessons,
+//! each in both languages.
 //!
 //! A browser opens the built site and captures the initial view of each URL (`pages.mjs`). This module turns each
 //! capture into a page with metadata for search engines and chat apps. The app replaces it once loaded. Without
@@ -16,8 +17,9 @@ use crate::links::{LANGS, Links, ROOT, path};
 use crate::plan::WORKSHOP;
 use crate::policy::Inline;
 use crate::run;
+use crate::scripts;
 use crate::setup::browser;
-use crate::site::{FILES, slim};
+use crate::site::{FILES, HOME_LESSON, slim};
 use crate::styles;
 use crate::tree::Tree;
 
@@ -25,6 +27,8 @@ use crate::tree::Tree;
 const BOOT: (&str, &str) = ("<main class=\"boot\" id=\"boot\">", "</main>");
 /// The home page, among the names of lessons.
 pub const HOME: &str = "home";
+/// The page of the first challenge, among the names of lessons. It is that challenge's route too.
+const FIRST_CHALLENGE: &str = "challenges/retry/charged-twice";
 /// The folder for the pages' preview images.
 pub const PICTURES: &str = "pictures";
 /// The folder for the oEmbed responses requested by pages that embed a lesson.
@@ -37,7 +41,7 @@ const LINES: usize = 4;
 /// The initial view of a URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Snapshot {
-    /// The lesson, or [`HOME`].
+    /// The lesson, [`HOME`] or [`FIRST_CHALLENGE`].
     pub name: String,
     /// The tag of the language.
     pub lang: String,
@@ -47,7 +51,7 @@ pub struct Snapshot {
     pub heading: String,
     /// A one-sentence description of the page.
     pub description: String,
-    /// How many minutes it takes; empty for the home page.
+    /// How many minutes it takes; empty unless it is a lesson.
     pub minutes: String,
     /// The body.
     pub body: String,
@@ -69,9 +73,9 @@ impl Snapshot {
         })
     }
 
-    /// The lesson; `None` for the home page.
-    fn lesson(&self) -> Option<&str> {
-        (self.name != HOME).then_some(&self.name)
+    /// The lesson, if this is a lesson's page.
+    pub fn lesson(&self) -> Option<&str> {
+        (![HOME, FIRST_CHALLENGE].contains(&&*self.name)).then_some(&self.name)
     }
 }
 
@@ -90,21 +94,22 @@ pub fn write(
     let captures = tree.path("target/xtask/pages");
     run::announce("The pages", "a browser keeps what each address shows first, so that it can be read at once");
     let mut node = browser::node(tree);
-    node.arg(tree.path("xtask/pages.mjs")).arg(dist).arg(&captures).args(lessons);
+    node.arg(tree.path("xtask/pages.mjs")).arg(dist).arg(&captures).arg(FIRST_CHALLENGE).args(lessons);
     run::stream(&mut node)?;
-    let home_style =
-        format!("<style>{}</style>", styles::short(&(tree.read("static/tiles.css")? + &tree.read("static/home.css")?)));
+    let names = Vec::from_iter([HOME, FIRST_CHALLENGE].into_iter().chain(lessons.iter().map(String::as_str)));
     let mut inline = Inline::default();
     for lang in LANGS {
         let workshop_html = inline.seal(&workshop(html, lang, workshop_files, links)?)?;
         write_file(&dist.join(path(WORKSHOP, lang)).join("index.html"), &workshop_html)?;
-        for name in [HOME].into_iter().chain(lessons.iter().map(String::as_str)) {
+        for &name in &names {
             let file = captures.join(format!("{name}.{lang}.html"));
             let snapshot = fs::read_to_string(&file).map_err(|error| io_error(&file, &error))?;
             let mut snapshot = Snapshot::parse(name, lang, &snapshot)
                 .ok_or_else(|| format!("{} is not what pages.mjs writes", file.display()))?;
-            if name == HOME {
-                snapshot.body.insert_str(0, &home_style);
+            match name {
+                HOME => snapshot.body.insert_str(0, &own_code(tree, &["tiles", "home"])?),
+                FIRST_CHALLENGE => snapshot.body.insert_str(0, &own_code(tree, &["challenges"])?),
+                _ => {}
             }
             let text = snapshot.lesson().map(|lesson| text(dist, lesson, lang));
             let page = page(html, &snapshot, &text.transpose()?.unwrap_or_default(), links)?;
@@ -118,10 +123,17 @@ pub fn write(
     for (file, text) in inline.files() {
         write_file(&dist.join(file), &text)?;
     }
-    match links.sitemap(lessons) {
+    match links.sitemap(&names) {
         Some(sitemap) => write_file(&dist.join("sitemap.xml"), &sitemap),
         None => Ok(()),
     }
+}
+
+/// What a page that answers early presses has inline: the style sheets that its chunk would bring, and `early.js`.
+fn own_code(tree: &Tree, sheets: &[&str]) -> Result<String, String> {
+    let sheets = sheets.iter().chain(&["early"]).map(|name| tree.read(&format!("static/{name}.css")));
+    let style = styles::short(&sheets.collect::<Result<String, _>>()?);
+    scripts::minify_inline(tree, &format!("<style>{style}</style><script>{}</script>", tree.read("xtask/early.js")?))
 }
 
 /// The 404 page. Hosts serve it for any path, so it loads no other file and has no relative link.
@@ -159,6 +171,7 @@ fn page(html: &str, snapshot: &Snapshot, text: &str, links: &Links) -> Result<St
     let page = html.replacen(boot, &body(snapshot, text, boot), 1).replacen("</head>", &head, 1);
     let page = match snapshot.lesson() {
         Some(lesson) => with_own_files(&page, lesson)?,
+        None if snapshot.name == FIRST_CHALLENGE => with_own_files(&page, HOME_LESSON)?,
         None => page,
     };
     let words = (&*snapshot.title, &*snapshot.description);
@@ -191,6 +204,7 @@ fn with_metadata(
         // The home page with no explicit language uses the reader's language.
         (HOME, "en") => String::new(),
         (HOME, _) => " data-page=\"#/\"".to_owned(),
+        (FIRST_CHALLENGE, _) => format!(" data-page=\"#/{name}\""),
         _ => format!(" data-page=\"#/lesson/{name}\""),
     };
     let html_tag = format!("<html lang=\"{lang}\" data-root=\"{ROOT}\"{own}>");
@@ -217,7 +231,8 @@ fn with_own_files(page: &str, lesson: &str) -> Result<String, String> {
 fn render_blocker(snapshot: &Snapshot) -> String {
     let words = match snapshot.lesson() {
         Some(_) => "panel-story",
-        None => "promise",
+        None if snapshot.name == HOME => "promise",
+        None => "harm",
     };
     format!("<link rel=\"expect\" href=\"#{words}\" blocking=\"render\">\n")
 }
@@ -282,6 +297,7 @@ fn with_static_links(body: &str, lang: &str) -> String {
         out += before;
         out += &match target.strip_prefix("lesson/") {
             Some(id) if !id.contains('?') => format!("href=\"{ROOT}{}", path(id, lang)),
+            _ if target == "challenges/next" => format!("href=\"{ROOT}{}", path(FIRST_CHALLENGE, lang)),
             _ if target.is_empty() => format!("href=\"{ROOT}{home}"),
             _ => format!("href=\"{ROOT}#/{target}"),
         };
@@ -355,6 +371,16 @@ mod tests {
         assert!(!page.contains("<h3>Ask"), "what is asked is not read ahead");
         assert!(!page.contains(ROOT), "{page}");
         assert!(!page.contains('\u{1f}'), "HTML has no control characters");
+    }
+
+    #[test]
+    fn the_home_page_leads_to_the_page_of_the_first_challenge() {
+        let home = Snapshot { body: "<a href=\"#/challenges/next\">".into(), ..snapshot(HOME, "zh-CN") };
+        let home = page(HTML, &home, "", &Links::Relative).unwrap();
+        assert!(home.contains("<a href=\"../zh-CN/challenges/retry/charged-twice/\">"), "{home}");
+        let first = page(HTML, &snapshot(FIRST_CHALLENGE, "en"), "", &Links::Relative).unwrap();
+        assert!(first.contains("data-root=\"../../../\" data-page=\"#/challenges/retry/charged-twice\""), "{first}");
+        assert!(!first.contains("\"/raft\"") && !first.contains("timeRequired"), "{first}");
     }
 
     #[test]

@@ -19,8 +19,8 @@ use crate::workshop;
 
 pub use offline::is_fetched_ahead;
 
-/// The lesson shown on the home page; matches `FIRST` in `src/ui/pages/home.rs`.
-const HOME_LESSON: &str = "retry";
+/// The lesson of the home page and of the first challenge; matches `FIRST` in `src/ui/pages/home.rs`.
+pub const HOME_LESSON: &str = "retry";
 /// The service worker.
 pub const OFFLINE: &str = "offline.js";
 

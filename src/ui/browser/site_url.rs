@@ -34,6 +34,11 @@ pub fn asked() -> String {
     }
 }
 
+/// Whether the address is that of a pre-rendered page, which the reader sees until the app replaces it.
+pub(in crate::ui) fn is_prerendered() -> bool {
+    root().is_some() && hash().is_empty()
+}
+
 pub(in crate::ui) fn go_to(hash: &str) {
     // This cannot fail, since any text is a valid hash.
     let _ = window().map(|window| window.location().set_hash(hash));
@@ -97,7 +102,7 @@ pub fn turn(lang: Lang) {
     let try_rewrite = || {
         let root = root().filter(|_| hash().is_empty())?;
         let page_route = page_route().unwrap_or_default();
-        let id = page_route.strip_prefix("#/lesson/").unwrap_or_default();
+        let id = page_route.strip_prefix("#/lesson/").or(page_route.strip_prefix("#/")).unwrap_or_default();
         let history = window()?.history().ok()?;
         let state = history.state().ok()?;
         let address = root + &path(id, lang);
@@ -107,7 +112,7 @@ pub fn turn(lang: Lang) {
     try_rewrite().unwrap_or_default();
 }
 
-/// The path of the page of a lesson, or of the home page if the name is empty.
+/// The path of the page of a lesson or a challenge, or of the home page if the name is empty.
 fn path(id: &str, lang: Lang) -> String {
     let folder = match lang {
         Lang::En => String::new(),

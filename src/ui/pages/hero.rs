@@ -3,6 +3,8 @@
 //!
 //! The payment plays until its reply is half way back, and waits. Once the reply is dropped, the client times out and
 //! retries. [`Phase`] tracks this. The lesson's usual picture is cut down to the client and the service.
+//!
+//! On the pre-rendered page, `xtask/early.js` answers from a recording of this run, and hands over by pressing the button.
 
 use super::challenges::CHALLENGES_SLOT;
 use crate::checks::Verdict;
@@ -70,6 +72,8 @@ pub enum Msg {
     Pick(Pick),
     /// The button was pressed: it loses the reply, or begins again.
     Press,
+    /// The reply was dropped on the pre-rendered page, which has since shown this much of the run.
+    CatchUp(Micros),
     /// The link to the challenge was pressed.
     Leave,
     /// The code that writes links has been asked for, and has come or failed.
@@ -134,6 +138,10 @@ impl Component for Hero {
             button: NodeRef::default(),
         };
         hero.start(Phase::Paying, ctx.props().lang);
+        // The pre-rendered page already shows the waiting reply.
+        if is_beginning() && site_url::is_prerendered() {
+            hero.skip(ctx.props().lang);
+        }
         hero
     }
 
@@ -151,11 +159,12 @@ impl Component for Hero {
                 return self.play(due, lang);
             }
             Msg::Pick(pick) => self.pick(pick, lang),
-            Msg::Press if self.phase.can_lose_reply() => {
-                self.skip(lang);
-                if let Some(reply) = self.reply() {
-                    self.pick(Pick::Message(reply.id), lang);
-                }
+            Msg::Press if self.phase.can_lose_reply() => self.lose_reply(lang),
+            Msg::CatchUp(shown) => {
+                self.lose_reply(lang);
+                self.skip_to(self.run.status().now + shown, lang);
+                // A press that has waited too may leave the page before it is rendered again.
+                self.record_solution(opening);
             }
             Msg::Press if self.phase.is_over() => {
                 self.run = payment(opening);
@@ -182,10 +191,7 @@ impl Component for Hero {
         if is_first && !saves_data() {
             spawn_local(fetch_next_challenge());
         }
-        if let Some(moves) = self.solution() {
-            // The challenge's own page warns of refused storage.
-            record(&challenge_id(ctx.props().opening), moves);
-        }
+        self.record_solution(ctx.props().opening);
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -224,8 +230,20 @@ impl Hero {
 
     /// Goes at once to where the run stops.
     fn skip(&mut self, lang: Lang) {
-        while self.phase.is_playing() {
+        self.skip_to(Micros(u64::MAX), lang);
+    }
+
+    /// Goes at once to this time, unless the run stops earlier.
+    fn skip_to(&mut self, time: Micros, lang: Lang) {
+        while self.phase.is_playing() && self.run.status().now < time {
             self.play(Micros::from_ms(1), lang);
+        }
+    }
+
+    fn lose_reply(&mut self, lang: Lang) {
+        self.skip(lang);
+        if let Some(reply) = self.reply() {
+            self.pick(Pick::Message(reply.id), lang);
         }
     }
 
@@ -273,6 +291,13 @@ impl Hero {
         script.iter().all(|it| matches!(it.input, Input::Request(..) | Input::Message(..))).then_some(script.len())
     }
 
+    fn record_solution(&self, opening: &Opening) {
+        if let Some(moves) = self.solution() {
+            // The challenge's own page warns of refused storage.
+            record(&challenge_id(opening), moves);
+        }
+    }
+
     /// The reply that is on its way to the client.
     fn reply(&self) -> Option<&SceneMessage> {
         let mut messages = self.staging.scene.messages.iter();
@@ -313,6 +338,11 @@ impl Hero {
             event.prevent_default();
             Msg::Leave
         });
+        let press = ctx.link().callback(|event: MouseEvent| {
+            let shown_ms = event.target_dyn_into::<HtmlElement>().and_then(|it| it.get_attribute("data-shown-ms"));
+            let shown_ms = shown_ms.and_then(|ms| ms.parse::<u64>().ok());
+            shown_ms.map_or(Msg::Press, |ms| Msg::CatchUp(Micros(ms * u64::from(SPEED_MILLI))))
+        });
         let is_over = self.phase.is_over();
         let (class, sign, name) = match is_over {
             true => ("btn--quiet", Sign::Restart, strings.hero_again),
@@ -321,13 +351,14 @@ impl Hero {
         let is_waiting = !is_over && !self.phase.can_lose_reply();
         html! {
             <p class="hero__start">
-                <button ref={&self.button} type="button" class={classes!("btn", class)}
-                    aria-disabled={is_waiting.then_some("true")}
-                    onclick={ctx.link().callback(|_: MouseEvent| Msg::Press)}>
+                <button ref={&self.button} type="button" class={classes!("btn", class)} data-role="hero-button"
+                    aria-disabled={is_waiting.then_some("true")} onclick={press}>
                     { icon(sign) }<span>{ name }</span>
                 </button>
                 if self.phase == Phase::ChargedTwice {
-                    <a class="btn btn--primary" href={challenge_hash(&id, None)} onclick={leave}>{ strings.hero_fix }</a>
+                    <a class="btn btn--primary" href={challenge_hash(&id, None)} data-role="hero-repair" onclick={leave}>
+                        { strings.hero_fix }
+                    </a>
                 }
             </p>
         }

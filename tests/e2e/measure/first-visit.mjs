@@ -9,10 +9,8 @@ import { join } from 'node:path';
 import { APP, launch } from '../support/browser.mjs';
 import { netsplit } from '../support/cli.mjs';
 import { serve } from '../support/server.mjs';
+import { slowPhone } from '../support/slow-phone.mjs';
 
-/** Chromium's own Slow 4G: 1.6 Mbit/s and 150 ms, by the factors with which it applies them to each request. */
-const SLOW_4G = { offline: false, downloadThroughput: (1.6e6 / 8) * 0.9, uploadThroughput: (750e3 / 8) * 0.9, latency: 150 * 3.75 };
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const ROUNDS = 5;
 const STAGE = `${APP} [data-role=run]`;
 
@@ -42,15 +40,11 @@ function follow(selectors) {
 }
 
 async function waitMs(browser, site, [hash, ...selectors]) {
-  const context = await browser.newContext({ ...PHONE, locale: 'en-GB', serviceWorkers: 'block' });
-  const page = await context.newPage();
-  const devtools = await context.newCDPSession(page);
-  await devtools.send('Network.enable');
-  await devtools.send('Network.emulateNetworkConditions', SLOW_4G);
+  const page = await slowPhone(browser, { slowdown: 1 });
   await page.addInitScript(follow, selectors);
   await page.goto(`${site.address}raft/${hash}`, { waitUntil: 'commit' });
   const ms = await page.evaluate(() => Promise.race([globalThis.reached, new Promise((_, fail) => setTimeout(fail, 30_000, 'it never appeared'))]));
-  await context.close();
+  await page.context().close();
   return ms;
 }
 

@@ -85,6 +85,8 @@ const USUAL = {
   touch: false,
   calm: false,
   scripts: true,
+  // Waits until the app has replaced the pre-rendered page.
+  waits: true,
   // Lets a run play by itself. Otherwise it moves only when the test fast-forwards it: see clock.mjs.
   realTime: false,
   // Plays in real time at the browser's own frame rate, for those who look at frames: see `fewerFrames`.
@@ -133,7 +135,7 @@ export class Visits {
     if (wish.before) await page.addInitScript(wish.before);
     await wish.watched?.(page);
     await page.goto((wish.base ?? this.address) + wish.path);
-    if (wish.scripts) await page.waitForSelector(APP);
+    if (wish.scripts && wish.waits) await page.waitForSelector(APP);
     return new Lesson(page, context);
   }
 

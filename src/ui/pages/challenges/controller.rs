@@ -369,6 +369,10 @@ impl Controller {
     /// A reload goes on with the same run.
     fn keep_address(&self) {
         let (run, dare) = (self.link(), self.dare.as_ref().and_then(|dare| dare.run().link().ok()));
-        site_url::replace(&Links { run: run.as_deref(), dare: dare.as_deref() }.hash(self.attempt.system.challenge));
+        let hash = Links { run: run.as_deref(), dare: dare.as_deref() }.hash(self.attempt.system.challenge);
+        // With a hash, the first challenge's own page would no longer be shown while it loads.
+        if hash != site_url::asked() {
+            site_url::replace(&hash);
+        }
     }
 }

@@ -140,7 +140,7 @@ impl Controller {
         let state = if self.harm.has_parted() { Some("parted") } else { has_held.then_some("held") };
         let figure = |(label, value): &Figure| html! { <span>{ label }{ " " }<b>{ value }</b></span> };
         html! {
-            <p class="challenge__harm" data-role="harm" data-state={state}>
+            <p class="challenge__harm" id="harm" data-role="harm" data-state={state}>
                 { figure(&self.harm.promise) }
                 if self.harm.has_parted() { <b role="img" aria-label={lang.pick("but", "但是")}>{ "≠" }</b> } else { { " " } }
                 { figure(&self.harm.fact) }
