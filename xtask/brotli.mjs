@@ -1,6 +1,6 @@
-// Prints "raw brotli path" for each path given: the sizes in bytes, compressed as a host would.
+// Prints "raw brotli gzip path" for each path given: the sizes in bytes, compressed as a host would.
 import { readFileSync } from "node:fs";
-import { brotliCompressSync, constants } from "node:zlib";
+import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 
 for (const path of process.argv.slice(2)) {
   const bytes = readFileSync(path);
@@ -10,5 +10,5 @@ for (const path of process.argv.slice(2)) {
       [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length,
     },
   });
-  console.log(bytes.length, compressed.length, path);
+  console.log(bytes.length, compressed.length, gzipSync(bytes).length, path);
 }

@@ -39,7 +39,7 @@ pub enum Budget {
 }
 
 impl Budget {
-    /// The budget in bytes: about 5 % above the largest size that docs/benchmarks.md gives, so that a cure or better
+    /// The budget in bytes: up to 5 % above the largest size that docs/benchmarks.md gives, so that a cure or better
     /// wording does not fail a build.
     const fn bytes_max(self) -> u64 {
         match self {
@@ -182,20 +182,22 @@ pub struct Size {
     pub path: String,
     /// On disk.
     pub raw: u64,
-    /// As a host sends it.
+    /// As most hosts send it.
     pub brotli: u64,
+    /// As a host without brotli sends it.
+    pub gzip: u64,
 }
 
 /// The files of the first visit that loads most, largest first, and the total of each visit.
 pub fn table(loads: &[Load]) -> String {
-    let mut text = format!("{:>10} {:>10}  file\n", "raw", "brotli");
+    let mut text = format!("{:>10} {:>10} {:>10}  file\n", "raw", "gzip", "brotli");
     let firsts = loads.iter().filter(|load| load.budget == Budget::First);
     let most = firsts.max_by_key(|load| total(load).brotli);
     let mut files: Vec<&Size> = most.iter().flat_map(|load| &load.sizes).collect();
     files.sort_by_key(|size| std::cmp::Reverse(size.brotli));
     let totals: Vec<Size> = loads.iter().map(total).collect();
     for size in files.into_iter().chain(&totals) {
-        text += &format!("{:>10} {:>10}  {}\n", size.raw, size.brotli, size.path);
+        text += &format!("{:>10} {:>10} {:>10}  {}\n", size.raw, size.gzip, size.brotli, size.path);
     }
     text
 }
@@ -224,6 +226,7 @@ fn total(load: &Load) -> Size {
         path: format!("{label} {}, of at most {limit} with brotli", load.lesson),
         raw: load.sizes.iter().map(|size| size.raw).sum(),
         brotli: load.sizes.iter().map(|size| size.brotli).sum(),
+        gzip: load.sizes.iter().map(|size| size.gzip).sum(),
     }
 }
 
@@ -232,7 +235,7 @@ mod tests {
     use super::*;
 
     fn size(brotli: u64) -> Size {
-        Size { path: "a.wasm".into(), raw: 3 * brotli, brotli }
+        Size { path: "a.wasm".into(), raw: 3 * brotli, brotli, gzip: 2 * brotli }
     }
 
     fn load(budget: Budget, lesson: &str, sizes: &[u64]) -> Load {
@@ -377,8 +380,8 @@ mod tests {
         let table = table(&loads);
         assert_eq!(table.lines().count(), 6, "{table}");
         let has = |label: &str| table.lines().any(|line| line.contains(label));
-        assert!(has(" 9          3  first load of raft"), "{table}");
-        assert!(has(" 3          1  first load of retry"), "{table}");
-        assert!(has(" 21          7  the lab of retry"), "{table}");
+        assert!(has(" 9          6          3  first load of raft"), "{table}");
+        assert!(has(" 3          2          1  first load of retry"), "{table}");
+        assert!(has(" 21         14          7  the lab of retry"), "{table}");
     }
 }

@@ -57,7 +57,7 @@ pub fn picture(tree: &Tree) -> Result<(), String> {
     run::stream(browser::node(tree).args(["xtask/screenshots.mjs", "dist", "docs/screenshots"]))
 }
 
-/// Measures file sizes. Node is already required for wasm-opt, and includes brotli.
+/// Measures file sizes. Node is already required for wasm-opt, and includes brotli and gzip.
 fn sizes(tree: &Tree, dist: &Path, files: BTreeSet<String>) -> Result<Vec<Size>, String> {
     let mut node = tree.command("node");
     node.current_dir(dist).arg(tree.path("xtask/brotli.mjs"));
@@ -68,11 +68,12 @@ fn sizes(tree: &Tree, dist: &Path, files: BTreeSet<String>) -> Result<Vec<Size>,
 
 /// One line of `brotli.mjs`.
 fn size(line: &str) -> Result<Size, String> {
-    let mut words = line.splitn(3, ' ');
+    let mut words = line.splitn(4, ' ');
     let mut parsed = || {
         Some(Size {
             raw: words.next()?.parse().ok()?,
             brotli: words.next()?.parse().ok()?,
+            gzip: words.next()?.parse().ok()?,
             path: words.next()?.to_owned(),
         })
     };
@@ -99,8 +100,8 @@ mod tests {
 
     #[test]
     fn a_measured_line_is_read() {
-        let expected = Size { path: "a b.wasm".into(), raw: 20, brotli: 10 };
-        assert_eq!(size("20 10 a b.wasm"), Ok(expected));
+        let expected = Size { path: "a b.wasm".into(), raw: 20, brotli: 10, gzip: 12 };
+        assert_eq!(size("20 10 12 a b.wasm"), Ok(expected));
     }
 
     #[test]

@@ -20,7 +20,7 @@ pub fn put(
 ) -> Result<Vec<(String, String)>, String> {
     let minified = minify(tree, script, &["--module"])?;
     let bytes = fs::read(wasm).map_err(|error| format!("{}: {error}", wasm.display()))?;
-    let (bytes, names) = wasm::shortened(&bytes, import_module)?;
+    let (bytes, names) = wasm::shortened(&wasm::without_null_segments(&bytes)?, import_module)?;
     let script = renamed(&minified, &names);
     let script = String::from_utf8_lossy(&script).replace("{integrity}", &integrity(&bytes));
     let mut hashes = Vec::new();

@@ -1,7 +1,13 @@
-//! What the build reads and changes in wasm files: their imports, and where their data ends.
+//! What the build reads and changes in wasm files: their imports, their tables, and where their data ends.
 
-use wasm_encoder::{CustomSection, EntityType, ExportKind, ExportSection, ImportSection, Module, RawSection, Section};
-use wasmparser::{DataKind, ImportSectionReader, Operator, Parser, Payload};
+use std::ops::Range;
+
+use wasm_encoder::{
+    CustomSection, ElementSection, EntityType, ExportKind, ExportSection, ImportSection, Module, RawSection, Section,
+};
+use wasmparser::{
+    ConstExpr, DataKind, Element, ElementItems, ElementKind, ImportSectionReader, Operator, Parser, Payload,
+};
 
 /// An item that a chunk imports from the page.
 #[derive(Clone, Debug, PartialEq)]
@@ -112,6 +118,45 @@ pub fn shortened(wasm: &[u8], from: &str) -> Result<(Vec<u8>, Vec<Vec<u8>>), Str
     Ok((module.finish(), names))
 }
 
+/// The file without the element segments that only write null into entries which nothing has set. The splitter
+/// leaves one for each run of functions that it has moved to chunks, although a new table is null already.
+///
+/// Later segments get other indices. That is harmless, since LLVM writes no instruction that names a segment.
+pub fn without_null_segments(wasm: &[u8]) -> Result<Vec<u8>, String> {
+    let mut module = Module::new();
+    for payload in payloads(wasm)? {
+        if let Payload::ElementSection(segments) = payload {
+            let (mut kept, mut set) = (ElementSection::new(), Vec::<Range<u32>>::new());
+            for segment in segments {
+                let segment = segment.map_err(parse_error)?;
+                let (entries, is_null) = written_entries(&segment);
+                if !is_null || set.iter().any(|other| other.start < entries.end && entries.start < other.end) {
+                    kept.raw(&wasm[segment.range.start as usize..segment.range.end as usize]);
+                    set.push(entries);
+                }
+            }
+            module.section(&kept);
+        } else if let Some((id, range)) = payload.as_section() {
+            module.section(&RawSection { id, data: &wasm[range.start as usize..range.end as usize] });
+        }
+    }
+    Ok(module.finish())
+}
+
+/// The entries of a table that a segment may write at the start, and whether it certainly writes only null.
+fn written_entries(segment: &Element<'_>) -> (Range<u32>, bool) {
+    let ElementKind::Active { offset_expr, .. } = &segment.kind else { return (0..0, false) };
+    let Ok(Operator::I32Const { value }) = offset_expr.get_operators_reader().read() else {
+        return (0..u32::MAX, false);
+    };
+    let is_null = |item: ConstExpr<'_>| matches!(item.get_operators_reader().read(), Ok(Operator::RefNull { .. }));
+    let (count, are_null) = match segment.items.clone() {
+        ElementItems::Functions(items) => (items.count(), false),
+        ElementItems::Expressions(_, items) => (items.count(), items.into_iter().all(|it| it.is_ok_and(is_null))),
+    };
+    (value.cast_unsigned()..value.cast_unsigned() + count, are_null)
+}
+
 /// A custom section with this name and text. It can be appended to any module.
 pub fn custom(name: &str, text: &str) -> Vec<u8> {
     let (name, data, mut bytes) = (name.into(), text.as_bytes().into(), Vec::new());
@@ -131,7 +176,7 @@ pub fn short(index: usize) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_encoder::{ConstExpr, DataSection, GlobalType, ValType};
+    use wasm_encoder::{ConstExpr, DataSection, Elements, GlobalType, HeapType, RefType, ValType};
 
     fn all() -> Vec<Import> {
         let global = |mutable| EntityType::Global(GlobalType { val_type: ValType::I32, mutable, shared: false });
@@ -145,6 +190,24 @@ mod tests {
         assert_eq!(data_ends(module.as_slice()), Ok(vec![]));
         data.active(0, &ConstExpr::i32_const(8), [7, 7]).active(0, &ConstExpr::i32_const(20), []);
         assert_eq!(data_ends(module.section(&data).as_slice()), Ok(vec![10]));
+    }
+
+    #[test]
+    fn null_is_written_only_over_a_function() {
+        let module = |segments: &[(i32, &[Option<u32>])]| {
+            let (mut module, mut section) = (Module::new(), ElementSection::new());
+            for (offset, items) in segments {
+                let item = |it: &Option<u32>| it.map_or(ConstExpr::ref_null(HeapType::FUNC), ConstExpr::ref_func);
+                let items = Elements::Expressions(RefType::FUNCREF, items.iter().map(item).collect());
+                section.active(None, &ConstExpr::i32_const(*offset), items);
+            }
+            module.section(&section);
+            module.finish()
+        };
+        let [functions, beside, over, mixed]: [(i32, &[Option<u32>]); 4] =
+            [(1, &[Some(7), Some(8)]), (3, &[None, None]), (2, &[None]), (5, &[None, Some(9)])];
+        let expected = module(&[functions, over, mixed]);
+        assert_eq!(without_null_segments(&module(&[functions, beside, over, mixed])), Ok(expected));
     }
 
     #[test]
