@@ -24,7 +24,7 @@ use crate::tree::Tree;
 use crate::workshop;
 
 use browser::{CHROME, FIREFOX};
-use catalog::{BINARYEN, SPLITTER, TRUNK, WASM_BINDGEN};
+use catalog::{BINARYEN, BINDGEN_ALONE, SPLITTER, TRUNK, WASM_BINDGEN};
 pub use lints::rustfmt;
 
 /// Something that a task needs on the machine. Later ones are installed with the help of earlier ones.
@@ -50,6 +50,8 @@ pub enum Need {
     /// WebKit's driver, where the system has one.
     WebKit,
     Trunk,
+    /// wasm-bindgen's test runner. It brings the command line too.
+    TestRunner,
     /// wasm-bindgen's command line.
     Bindgen,
     /// The tool that splits the page into chunks.
@@ -112,7 +114,8 @@ fn provide(tree: &Tree, need: Need) -> Result<(), String> {
             tools::ready(tree, &TRUNK)?;
             tools::offer_trunk(tree);
         }
-        Need::Bindgen => tools::ready(tree, &WASM_BINDGEN)?,
+        Need::TestRunner => tools::ready(tree, &WASM_BINDGEN)?,
+        Need::Bindgen => tools::ready(tree, &BINDGEN_ALONE)?,
         Need::Splitter => tools::ready(tree, &SPLITTER)?,
         Need::Binaryen => {
             if tools::ready(tree, &BINARYEN).is_err() {
@@ -137,7 +140,7 @@ pub fn wasm_opt(tree: &Tree) -> Command {
 
 /// Installs what compiles the page. It is quick and silent if that is there, since every edit waits for it.
 pub fn ready_to_compile(tree: &Tree) -> Result<(), String> {
-    match toolchain::has_wasm(tree) && tools::is_there(tree, &WASM_BINDGEN) {
+    match toolchain::has_wasm(tree) && tools::is_there(tree, &BINDGEN_ALONE) {
         true => Ok(()),
         false => ready(tree, &[Need::Wasm, Need::Bindgen]),
     }

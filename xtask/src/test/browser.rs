@@ -25,7 +25,7 @@ pub fn components(tree: &Tree, &Scope { depth, .. }: &Scope) -> StageResult {
 
 /// Runs the benchmarks of the browser, built as the site is; they print their numbers.
 pub fn bench(tree: &Tree) -> Result<(), String> {
-    setup::ready(tree, &[Need::Wasm, Need::Chrome, Need::Driver, Need::Bindgen])?;
+    setup::ready(tree, &[Need::Wasm, Need::Chrome, Need::Driver, Need::TestRunner])?;
     let arguments = ["--profile", "web", "--", "--include-ignored", "--nocapture", "bench::"];
     run::stream(in_browser(tree, false).args(arguments))
 }
@@ -47,7 +47,7 @@ pub fn run_wasm(tree: &Tree, arguments: &[String]) -> Result<(), String> {
         run::tell("No test here is for the browser. Run these with `cargo test`, without `--target`.");
         return Ok(());
     }
-    setup::ready(tree, &[Need::Chrome, Need::Driver, Need::Bindgen])?;
+    setup::ready(tree, &[Need::Chrome, Need::Driver, Need::TestRunner])?;
     let mut runner = tree.command(RUNNER);
     prepare_runner(tree, &mut runner);
     run::stream(runner.args(arguments))

@@ -9,11 +9,15 @@ use crate::setup::{self, toolchain::TARGET};
 use crate::site;
 use crate::tree::Tree;
 
+/// The one crate outside the workspace.
+const BINDGEN_MANIFEST: &str = "--manifest-path=xtask/bindgen/Cargo.toml";
+
 pub fn format(tree: &Tree, _: &Scope) -> StageResult {
     let Some(arguments) = setup::rustfmt(tree) else {
         return Err("rustfmt is missing".to_owned()).into();
     };
-    let done = run::stream(tree.command("cargo").args(arguments).args(["--all", "--check"]));
+    let check = |packages: &[&str]| run::stream(tree.command("cargo").args(arguments).args(packages).arg("--check"));
+    let done = check(&["--all"]).and_then(|()| check(&[BINDGEN_MANIFEST]));
     let with_advice = |problem| format!("{problem}; `cargo {} --all` mends it", arguments.join(" "));
     done.map_err(with_advice).into()
 }
@@ -26,7 +30,7 @@ pub fn with_clippy(tree: &Tree, program: &str) -> Command {
     command
 }
 
-/// Compiles the native tests, and in full the benchmarks and the rewriter too.
+/// Compiles the native tests, and in full the benchmarks, the rewriter and the small wasm-bindgen too.
 pub fn native(tree: &Tree, &Scope { depth, .. }: &Scope) -> StageResult {
     let lint_targets = |targets: &[&str]| check_warnings(native::cargo_test(tree).arg("--no-run").args(targets), depth);
     if depth == Depth::Brief {
@@ -36,7 +40,10 @@ pub fn native(tree: &Tree, &Scope { depth, .. }: &Scope) -> StageResult {
     // features and be compiled again.
     let mut rewriter = with_clippy(tree, "cargo");
     rewriter.args(["build", "--package", "netsplit-rewrite"]);
-    lint_targets(&[]).and_then(|| lint_targets(&["--bench", "*"])).and_then(|| check_warnings(&mut rewriter, depth))
+    let mut bindgen = tree.command("cargo");
+    bindgen.args(["clippy", "--locked", BINDGEN_MANIFEST]);
+    let workspace = lint_targets(&[]).and_then(|| lint_targets(&["--bench", "*"]));
+    workspace.and_then(|| check_warnings(&mut rewriter, depth)).and_then(|| check_warnings(&mut bindgen, depth))
 }
 
 /// Lints the page and its tests for wasm. The kit is linted again with the feature `split`, since only it has code for

@@ -84,7 +84,7 @@ const STAGES: [Stage; 10] = {
         Stage {
             name: IN_BROWSER,
             lane: Lane::Background(2),
-            needs: always(&[Wasm, Chrome, Driver, Bindgen]),
+            needs: always(&[Wasm, Chrome, Driver, TestRunner]),
             run: browser::components,
         },
         Stage { name: "lints for wasm", lane: Lane::Background(2), needs: (&[Wasm, Lints], None), run: lints::wasm },
@@ -316,7 +316,7 @@ mod tests {
     fn the_core_has_both_kinds_of_test_and_needs_no_python() {
         assert_eq!(names(&Stages::Core), [TESTS, IN_BROWSER]);
         let needs = needs_of(&select_stages(&Stages::Core, Depth::Brief).expect("they are there"), Depth::Brief);
-        assert_eq!(needs, [Need::Lints, Need::Wasm, Need::Chrome, Need::Driver, Need::Bindgen]);
+        assert_eq!(needs, [Need::Lints, Need::Wasm, Need::Chrome, Need::Driver, Need::TestRunner]);
     }
 
     #[test]
