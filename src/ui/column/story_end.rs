@@ -15,16 +15,17 @@ use yew::prelude::*;
 
 static NEXT_STORY: Text = Text::new("Next story: {0}", "下一个故事：{0}");
 
-/// How many tasks the end of a story offers.
-const TASKS_OFFERED: usize = 2;
+/// How many buttons the end of a story has beside its main one.
+const OFFERS_MAX: usize = 2;
 
-/// The story's summary, followed by buttons for practice, tasks, a variant and a restart. [`next`] draws the main button.
+/// The story's summary, and the first of these that the lesson has: practice, a task, a rule to build, a variant.
+/// [`next`] draws the main button.
 pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
     let strings = Strings::of(lang);
     let Some((title, html)) = props.prose.get(&format!("end.{}", last.id)) else {
         return Html::default();
     };
-    let After { lesson, tasks, variant, track, on } = &props.after;
+    let After { lesson, tasks, variant, on, .. } = &props.after;
     let button = |command: Command, label: String| {
         let press = on.reform(move |_: MouseEvent| command.clone());
         html! { <li><button type="button" class="btn" onclick={press}>{ label }</button></li> }
@@ -32,8 +33,7 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
     // Tasks that ask the reader to build a rule get a separate button. Of the others, unsolved ones come first.
     let (rule_tasks, tasks): (Vec<_>, Vec<_>) = (tasks.iter()).partition(|task| asked_rule(task.id).is_some());
     let (solved, unsolved): (Vec<_>, Vec<_>) = tasks.into_iter().partition(|task| task.solved.is_some());
-    let tasks = unsolved.into_iter().chain(solved).take(TASKS_OFFERED);
-    let tasks = tasks.map(|task| {
+    let task = unsolved.into_iter().chain(solved).next().map(|task| {
         let title = props.prose.title(&format!("task.{}", task.id));
         let label = fill(strings.actions().end_task, &[&title]);
         // A level of *Design a system* has a page of its own.
@@ -45,21 +45,15 @@ pub fn summary(lang: Lang, props: &Props, last: &StoryView) -> Html {
     });
     let variant = variant
         .map(|name| button(Command::ShowTab(VARIANTS_TAB), fill(strings.actions().end_variant, &[name.get(lang)])));
+    let practice = lessons::practice::IDS.contains(lesson).then(|| {
+        let press = on.reform(|_| Command::ShowTab(PRACTICE_TAB));
+        html! { <li><button type="button" class="btn" data-role="to-practice" onclick={press}>{ PRACTICE.get(lang) }</button></li> }
+    });
     html! {
         <section class="story__end" tabindex="-1" aria-label={title}>
             <h2>{ title }</h2>
             { prose_text(html) }
-            <ul>
-                if lessons::practice::IDS.contains(lesson) {
-                    <li><button type="button" class="btn" data-role="to-practice" onclick={on.reform(|_| Command::ShowTab(PRACTICE_TAB))}>{ PRACTICE.get(lang) }</button></li>
-                }
-                { for tasks }
-                { for build.or(variant) }
-                if track.is_some() { <li>{ next_lesson(lang, lesson, "btn") }</li> }
-                <li><button type="button" class="btn btn--quiet" data-role="restart-story" onclick={props.on.reform(|_: MouseEvent| Command::Restart)}>
-                    { icon(Sign::Restart) }{ strings.story_again }
-                </button></li>
-            </ul>
+            <ul>{ for [practice, task, build, variant].into_iter().flatten().take(OFFERS_MAX) }</ul>
         </section>
     }
 }

@@ -98,6 +98,8 @@ pub enum Command {
     ShowTab(&'static str),
     /// Fetches the prose outside the story, which a panel is about to show.
     LoadAllProse,
+    /// *Take over*: shows the timeline and the dock during a story.
+    ShowControls,
     ToggleTray,
     ToggleInspector,
     TogglePresenter,
@@ -154,5 +156,11 @@ impl Command {
             || matches!(self, ToggleTool(_) | ToggleArmedFault(_) | SetPartitionOptions(_) | Undo)
             || matches!(self, StartTask(_) | UndoUntilSolvable(_) | OpenPlayground | FollowSuggestion(_) | ShowSide(_))
             || matches!(self, ToggleTray | ShowLogs(_) | SeeAsNode(_) | AddToMyStory)
+    }
+
+    /// Whether it belongs to a control that a story hides at first. Its key, or the menu, then takes over too.
+    pub(crate) fn is_of_hidden_control(&self) -> bool {
+        use Command::*;
+        matches!(self, TogglePlay | Step | StepBack | GoToNextEvent | ToggleTray | ToggleInspector)
     }
 }

@@ -4,6 +4,8 @@
 import assert from 'node:assert/strict';
 import { LAPTOP, NO_WORKER, PHONE } from '../support/browser.mjs';
 
+/** The most controls that a story has outside its card, unless it is presented. */
+const STORY_CONTROLS_MAX = 14;
 /** `letters` is the smallest font size allowed, in pixels, and `controls` the largest number of visible controls. */
 export const SCREENS = [
   { name: 'laptop', size: LAPTOP, isPresented: false, letters: 14, controls: 21 },
@@ -71,6 +73,7 @@ export function measure() {
     controls: controls.length,
     // Only some lessons have a table of logs, or the tab Practice.
     ownControls: controls.filter((it) => it.matches('[data-role=show-logs], [data-role=logs] input[type=range], #tab-practice')).length,
+    storyControls: document.querySelector('.story__step') ? controls.filter((it) => !it.closest('.story__card')).length : 0,
     canContinue: controls.includes(document.querySelector('.story__onward:enabled')),
     kinds: [...new Set(texts.map((it) => it.classList[0] ?? it.parentElement.classList[0]))],
     isBesidePicture: Boolean(document.querySelector('.logs--main, .main-chart')),
@@ -88,6 +91,7 @@ export function flaws(seen, screen, zones) {
     seen.letters < screen.letters - 0.01 && `letters of ${seen.letters} px`,
     seen.nameless > 0 && 'a node without a noun',
     seen.controls - seen.ownControls > screen.controls && `${seen.controls} controls`,
+    !screen.isPresented && seen.storyControls > STORY_CONTROLS_MAX && `${seen.storyControls} controls outside the card`,
     zones && (seen.sentences === 0 || String(seen.pins) !== String(numbers)) && `pins ${seen.pins} for ${seen.sentences} sentences`,
     !zones && seen.pins.length > 0 && `pins ${seen.pins} without zones`,
     !screen.isPresented && !seen.canContinue && 'Continue is out of reach',

@@ -30,6 +30,7 @@ async function isOnePressAway(lesson, address) {
   const { page } = lesson;
   await lesson.lookInside(false);
   await lesson.follow(`#/lesson/${address}`);
+  await lesson.showControls();
   await page.locator('[data-role=show-logs]').click();
   assert.ok((await rows(lesson)).length > 1 && (await lesson.inView(LOGS)), address);
   await lesson.lookInside();

@@ -12,6 +12,7 @@ async function keepsInspector({ page }) {
   const way = page.locator('[data-role=inside]');
   assert.equal(await way.getAttribute('aria-expanded'), 'false');
   assert.equal(await page.locator('.inspector').count(), 0);
+  await page.locator('[data-role=take-over]').click();
   await way.click();
   await page.locator('#panel-state table').first().waitFor();
   await page.reload();
@@ -165,12 +166,16 @@ export default {
       if (card === 'commit') await promptHidesAnswer(lesson);
       if (card === 'crash') assert.equal(await page.locator('.prompt').count(), 0);
     }
+    await lesson.showControls();
+    const withControls = await boxes();
+    assert.deepEqual(withControls[1], before[1], 'Take over');
     await lesson.lookInside();
-    assert.deepEqual(await boxes(), before, 'the inspector');
+    assert.deepEqual(await boxes(), withControls, 'the inspector');
     await lesson.lookInside(false);
 
     const end = page.locator('.story__end');
-    assert.match(await end.innerText(), /What you can defend now[^]*Task: [^]*Task: [^]*Build the rule: [^]*Next lesson: /);
+    assert.match(await end.innerText(), /What you can defend now[^]*Practice\s+Task: /);
+    assert.equal(await end.locator('.btn').count(), 2);
     assert.match(await page.locator('.story__onward').innerText(), /^Next story: /);
     const sentences = (await end.locator('.prose').innerText()).split(/[.](?:\s|$)/).filter(Boolean);
     assert.equal(sentences.length, 3, 'it is said in three sentences');
@@ -179,7 +184,7 @@ export default {
     await end.getByRole('button', { name: 'Task: ' }).first().click();
     await page.locator('#panel-tasks .task').first().waitFor();
     await lesson.show('story');
-    await lesson.button('Restart the story').click();
+    await lesson.press('Restart');
     await page.waitForFunction(() => document.querySelector('.story__step')?.dataset.story === 'boot');
   },
 

@@ -148,7 +148,7 @@ export default {
       { chunk: 'actions', path: '#/lesson/raft', open: async () => {}, there: '.story__onward' },
       { chunk: 'actions', path: 'raft/', alive: true, inside: false, open: (page) => page.locator('.story__onward').click(), there: '.story__step' },
       { chunk: 'tools', path: '#/lesson/raft', open: (page) => page.locator('.story__onward').press('?'), there: 'dialog' },
-      { chunk: 'panels', path: '#/lesson/raft', inside: false, open: (page) => page.locator('[data-role=inside]').click(), there: '.inspector table' },
+      { chunk: 'panels', path: '#/lesson/raft', inside: false, open: (page) => page.locator('.story__onward').press('i'), there: '.inspector table' },
       { chunk: 'home', path: '', open: async () => {}, there: '.map' },
       { chunk: 'lab', path: '#/lesson/raft', open: (page) => page.locator('#tab-measure').click(), there: '.measure' },
       { chunk: 'raft-lab', path: '#/lesson/raft', open: (page) => page.locator('#tab-measure').click(), there: '.measure' },

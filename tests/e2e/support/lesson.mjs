@@ -142,8 +142,18 @@ export class Lesson {
     await (await this.unfold('picker')).locator('> a').click();
   }
 
+  /** Presses Take over, if a story hides the timeline and the dock. A phone has no such button, but the keys do the same. */
+  async showControls() {
+    await this.rendered();
+    await this.page.waitForFunction(() => {
+      document.querySelector('[data-role=take-over]')?.click();
+      return !document.querySelector('.lesson--plain');
+    });
+  }
+
   /** Opens the inspector, or closes it, unless it is so. */
   async lookInside(isOpen = true) {
+    if (isOpen) await this.showControls();
     const inDock = this.page.locator('[data-role=inside]');
     if ((await inDock.getAttribute('aria-expanded')) !== String(isOpen)) {
       await this.using((await inDock.isVisible()) ? inDock : this.page.locator('.more__narrow > :first-child'), (it) => it.click());
@@ -197,6 +207,8 @@ export class Lesson {
   async press(name) {
     const all = this.page.getByRole('button', { name, exact: typeof name === 'string', includeHidden: true });
     await all.first().waitFor({ state: 'attached' });
+    const isHiddenByStory = (it) => it.matches('.lesson--plain > :is(.lesson__controls, .lesson__strip) *') && !it.checkVisibility();
+    if (await all.last().evaluate(isHiddenByStory)) await this.showControls();
     const seen = all.filter({ visible: true });
     await this.using((await seen.count()) > 0 ? seen.first() : all.first(), (it) => it.click());
   }
@@ -251,6 +263,7 @@ export class Lesson {
   async play() {
     await this.unasked();
     await this.fastest();
+    await this.showControls();
     // In a phone's story the dock is out of sight, and the bar's menu has a button of its own.
     const inDock = this.page.locator('.transport__play');
     if ((await this.status()).playing) return;
@@ -361,6 +374,7 @@ export class Lesson {
 
   /** Opens the tray unless it is open, and gives it. A phone turns to `requests`, `messages`, `nodes` or `network`. */
   async tray(list) {
+    await this.showControls();
     const [button, tray] = [this.page.locator(ACT), this.page.locator(TRAY)];
     if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
     await tray.waitFor();

@@ -71,7 +71,7 @@ function wordiest(prose, cards) {
 
 /** Plays a lesson's stories, and measures their cards on each screen. */
 class Walk {
-  /** What was measured: `card`, `screen`, `zones` and `seen`. */
+  /** What was measured: `story`, `card`, `screen`, `zones` and `seen`. */
   rows = [];
   /** Each card begins on the screen of the last one. That saves a resize, and has Continue pressed on each in turn. */
   screens = [...SCREENS];
@@ -81,13 +81,13 @@ class Walk {
     this.isThorough = isThorough;
   }
 
-  async measureCard(card, zones) {
+  async measureCard(card, { zones, cards }) {
     for (const screen of this.screens) {
       const { width, height } = screen.size;
       if (screen !== this.screens[0]) await this.page.setViewportSize({ width, height });
       const one = screen === this.screens[1] ? 'other' : 'same';
       const languages = this.isThorough ? 'both' : one;
-      for (const seen of await this.page.evaluate(inLanguages, { ...screen, languages })) this.rows.push({ card, screen, zones, seen });
+      for (const seen of await this.page.evaluate(inLanguages, { ...screen, languages })) this.rows.push({ story: cards[0], card, screen, zones, seen });
     }
     this.screens.unshift(this.screens.pop());
   }
@@ -103,7 +103,7 @@ class Walk {
       if (place > 0 || !here.id) here = await stand(true, here);
       assert.deepEqual([here.id, here.dots], [card, place + 1], `Continue did not lead to ${card}, but to ${here.id}`);
       // Which stage is the fullest shows only at the end, so each that is clearly fuller than all before it is measured.
-      if (this.isThorough || card === longest || here.texts > FULLER * fullest) await this.measureCard(card, zones);
+      if (this.isThorough || card === longest || here.texts > FULLER * fullest) await this.measureCard(card, { zones, cards });
       fullest = place === 0 ? here.texts : Math.max(fullest, here.texts);
     }
     assert.ok((await stand(true)).isOver, `the story does not end after ${here.id}`);
@@ -123,8 +123,10 @@ function assertLegible(id, rows, isThorough) {
     const [letters, controls] = [Math.min(...seen.map((it) => it.letters)), Math.max(...seen.map((it) => it.controls))];
     if (process.env.NETSPLIT_FIGURES) console.log(id, screen.name, { measured: seen.length, share, letters, controls });
     // On a projector a long caption takes its room from the stage. A card about logs or a chart gives them the most room.
-    for (const isBesidePicture of new Set(screen.isPresented ? [] : seen.map((it) => it.isBesidePicture))) {
-      const places = new Set(seen.filter((it) => it.isBesidePicture === isBesidePicture).map((it) => it.places));
+    // One story may have a chart below its stage, and the next none.
+    const layoutOf = (row) => `${row.story} ${row.seen.isBesidePicture}`;
+    for (const layout of new Set(screen.isPresented ? [] : own.map(layoutOf))) {
+      const places = new Set(own.filter((row) => layoutOf(row) === layout).map((row) => row.seen.places));
       assert.equal(places.size, 1, `${screen.name}: the stage and Continue stay in their places, and were at ${[...places]}`);
     }
 

@@ -8,13 +8,14 @@ use crate::strings::PlayStrings;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::{Mode, TASKS_TAB};
-use crate::ui::model::player::PageKind;
 use crate::ui::model::player::playground::WITHOUT_SAFEGUARD;
+use crate::ui::model::player::{PageKind, cards};
 use crate::ui::stage::transport::{self, Speeds, play_button};
 use crate::ui::widgets::icons::{PlaySign, Sign, icon};
 use yew::prelude::*;
 
-static AGAIN: Text = Text::new("Show it again", "重放");
+static AGAIN: Text = Text::new("Show again", "重放");
+static TAKE_OVER: Text = Text::new("Take over", "自己动手");
 static TRAY: Text = Text::new("Break or send", "故障与请求");
 
 pub fn dock(view: &View) -> Html {
@@ -27,7 +28,7 @@ pub fn dock(view: &View) -> Html {
     html! {
         <div class="lesson__controls" onpointerenter={|_| Chunk::Tools.ahead()} onfocusin={|_| Chunk::Tools.ahead()}>
             { tray_button(view) }
-            { view.late(|views| views.again_button) }
+            { view.late(|views| views.story_buttons) }
             { play_button(view.strings, &player.status_with_plans(), player.clock().is_running(), &view.on.command) }
             { view.late(|views| views.clock_controls) }
             <span class="lesson__gap" />
@@ -49,7 +50,21 @@ pub fn tray_button(view: &View) -> Html {
     }
 }
 
-pub fn again_button(view: &View) -> Option<Html> {
+/// *Show again*, and *Take over* while the story hides the other controls.
+pub fn story_buttons(view: &View) -> Html {
+    html! {
+        <>
+            { again_button(view).unwrap_or_default() }
+            if view.player.page() == PageKind::Lesson && cards::hides_controls(view.player) {
+                <button type="button" class="btn" data-role="take-over" onclick={view.send(Command::ShowControls)}>
+                    { icon(Sign::Fault) }<span>{ TAKE_OVER.get(view.lang) }</span>
+                </button>
+            }
+        </>
+    }
+}
+
+fn again_button(view: &View) -> Option<Html> {
     (view.player.modes().shown().mode == Mode::Story && view.player.replay_without().is_none()).then(|| {
         html! {
             <button type="button" class="btn" data-role="again" onclick={view.send(Command::ReplayCard)}>

@@ -12,6 +12,7 @@ use crate::ui::lesson_page::tools_chunk::TOOLS_SLOT;
 use crate::ui::lesson_page::{LessonPage, Msg};
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::{PRACTICE_TAB, READING_TAB};
+use crate::ui::model::player::cards;
 use crate::ui::model::player::overlays::Overlay;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::site::shell::Shell;
@@ -47,6 +48,7 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
         "lesson",
         player.panels().presents_column().then_some("lesson--story"),
         player.is_free().then_some("lesson--free"),
+        cards::hides_controls(player).then_some("lesson--plain"),
         (player.modes().tab() == READING_TAB).then_some("lesson--reading"),
         is_practice.then_some("lesson--practice"),
         player.modes().is_autoplay().then_some("lesson--alive")

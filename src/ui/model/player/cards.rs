@@ -39,6 +39,14 @@ fn cards_describe_run(player: &RunPlayer) -> bool {
     !(player.modes.is_autoplay() || is_learners || has_own_text)
 }
 
+/// Whether the page has only the story's own buttons, without the timeline and the rest of the dock.
+pub fn hides_controls(player: &RunPlayer) -> bool {
+    let (shown, panels) = (player.modes.shown(), &player.panels);
+    let follows_story = shown.mode == Mode::Story && player.modes.tab() == STORY_TAB;
+    let is_other_run = shown.watched().is_some() || player.note().is_some() || player.explanation.report().is_some();
+    follows_story && !(is_other_run || panels.wants_controls() || panels.has_inspector() || panels.is_presenting())
+}
+
 /// The index of the card at whose exact step and time the run is paused.
 pub fn paused_at(player: &RunPlayer) -> Option<usize> {
     if player.clock.is_running() || !cards_describe_run(player) {

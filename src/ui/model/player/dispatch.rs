@@ -65,6 +65,7 @@ pub fn dispatch(player: &mut RunPlayer, command: Command) {
         RenameBranch(id, name) => player.run.borrow_mut().name_branch(id, &name),
         OpenAsBranch(address) => switching::adopt(player, address),
         LoadAllProse => player.request_all_prose(),
+        ShowControls => show_controls(player),
         ToggleTray => acts::toggle_tray(player),
         ToggleInspector => toggle_inspector(player),
         ToggleColumn => player.panels.toggle_column(),
@@ -90,6 +91,11 @@ pub fn dispatch(player: &mut RunPlayer, command: Command) {
 fn send_request(player: &mut RunPlayer, request: Input) {
     acts::act(player, &[request]);
     acts::play_unless_interrupted(player);
+}
+
+fn show_controls(player: &mut RunPlayer) {
+    player.panels.show_controls(true);
+    player.outbox.focus(Focus::TrayButton);
 }
 
 fn show_causes(player: &mut RunPlayer, event: RecordId) {

@@ -12,7 +12,7 @@ use super::presenter::Presenter;
 use super::questions::NO_OPTION;
 use super::{PageKind, RunPlayer, acts, cards, frames, seeking, story, switching};
 use crate::ui::model::command::Command;
-use crate::ui::model::modes::{MEASURE_TAB, PLAY_TAB, PRACTICE_TAB, READING_TAB, STORY_TAB, hides_stage};
+use crate::ui::model::modes::{MEASURE_TAB, Mode, PLAY_TAB, PRACTICE_TAB, READING_TAB, STORY_TAB, hides_stage};
 use crate::ui::model::onward::{Next, Question, Situation};
 
 pub struct LessonModel {
@@ -37,6 +37,11 @@ impl LessonModel {
     pub fn command(&mut self, command: Command) {
         self.player.outbox.before_command(&command);
         self.uncover_stage_for(&command);
+        if command.is_of_hidden_control() && self.player.modes.shown().mode == Mode::Story {
+            self.player.panels.show_controls(true);
+        } else if matches!(command, Command::RestartWith { .. }) {
+            self.player.panels.show_controls(false);
+        }
         // The speed slider sends many commands, and a playing run is refreshed by its frames anyway.
         let needs_refresh = !(matches!(command, Command::SetSpeed(_)) && self.player.clock.is_running());
         if self.player.modes.is_autoplay() {

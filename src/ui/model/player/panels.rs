@@ -10,6 +10,8 @@ pub struct Panels {
     /// Whether the presenter has asked for the text column in place of the caption.
     presents_column: bool,
     has_inspector: bool,
+    /// Whether the learner has asked for the timeline and the dock during this story.
+    wants_controls: bool,
     /// Counts the requests for the inspector's tab *Measure*, so that a repeated request selects that tab again.
     measure_requests: usize,
     /// The answer to *Why?*: the causes of an event, followed by the event itself.
@@ -36,6 +38,14 @@ impl Panels {
 
     pub fn has_inspector(&self) -> bool {
         self.has_inspector
+    }
+
+    pub fn wants_controls(&self) -> bool {
+        self.wants_controls
+    }
+
+    pub fn show_controls(&mut self, is_shown: bool) {
+        self.wants_controls = is_shown;
     }
 
     pub fn measure_requests(&self) -> usize {
