@@ -76,9 +76,9 @@ fn the_lines_are_what_was_sent_and_answered() {
     run_until(&mut *run, 5_000);
     let (calls, answers) = calls_and_answers(&*run);
     assert!(calls > 20, "{calls} calls");
-    assert_eq!(value(&*run, "offered"), calls);
-    assert_eq!(value(&*run, "goodput"), answers);
-    assert_eq!(value(&*run, "capacity"), 50);
+    assert_eq!(value(&*run, "calls sent"), calls);
+    assert_eq!(value(&*run, "answered in time"), answers);
+    assert_eq!(value(&*run, "can handle"), 50);
 }
 
 #[test]
@@ -87,13 +87,13 @@ fn the_lines_part_while_the_service_is_frozen_and_meet_again() {
     run_until(&mut *run, 5_000);
     run.inject(Input::node(SERVICE, NodeFault::Pause)).expect("it runs");
     run_until(&mut *run, 6_400);
-    assert_eq!(value(&*run, "goodput"), 0);
-    assert!(value(&*run, "offered") > 50, "retries add to the load");
+    assert_eq!(value(&*run, "answered in time"), 0);
+    assert!(value(&*run, "calls sent") > 50, "retries add to the load");
     run.inject(Input::node(SERVICE, NodeFault::Resume)).expect("it is paused");
     run_until(&mut *run, 6_500);
-    assert!(value(&*run, "queue") > 50, "what was sent meanwhile waits");
+    assert!(value(&*run, "waiting") > 50, "what was sent meanwhile waits");
     run_until(&mut *run, 40_000);
-    assert!(value(&*run, "goodput") >= 30 && value(&*run, "queue") < 10);
+    assert!(value(&*run, "answered in time") >= 30 && value(&*run, "waiting") < 10);
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_window_grows_to_half_a_minute() {
     let mut run = storm();
     let points = |run: &dyn Session| {
         let all = lines(chart(run));
-        let line = all.into_iter().find(|line| line.label == "offered");
+        let line = all.into_iter().find(|line| line.label == "calls sent");
         line.expect("there is such a line").points
     };
     for (ms, count) in [(1_000, 5), (9_000, 37), (20_000, 81), (30_000, 121), (50_000, 121)] {

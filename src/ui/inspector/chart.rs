@@ -55,9 +55,14 @@ fn pin_badges(series: usize, pins: &[Option<usize>]) -> Html {
 }
 
 fn lines(lines: &[ChartLine], pins: &[Option<usize>]) -> Html {
+    // Beside the plot, the names are stacked by the heights at which their lines end, and share the room in proportion.
+    let height = |line: &ChartLine| line.points.last().map_or(0, |(_, up)| (up.clamp(0.0, 1.0) * HEIGHT) as u32);
     let names = lines.iter().enumerate().map(|(series, line)| {
+        let is_lower = |(other, it): &(usize, &ChartLine)| (height(it), *other) < (height(line), series);
+        let lower = lines.iter().enumerate().filter(is_lower).map(|(_, it)| height(it));
+        let (rank, gap) = (lines.len() - lower.clone().count(), height(line) - lower.max().unwrap_or(0));
         html! {
-            <li key={line.label} class={line_class(line)}>{ pin_badges(series, pins) }{ line.label }{ " " }<b>{ &line.value }</b></li>
+            <li key={line.label} class={line_class(line)} ~style={format!("--rank:{rank};--gap:{gap}")}>{ pin_badges(series, pins) }{ line.label }{ " " }<b>{ &line.value }</b></li>
         }
     });
     // Each line is thinner than the one under it, so that all are seen where they coincide.
@@ -67,7 +72,7 @@ html! { <path key={line.label} class={line_class(line)} ~style={format!("--above
 });
     html! {
         <>
-            <ul>{ for names }</ul>
+            <ul ~style={format!("--gap:{}", HEIGHT as u32 - lines.iter().map(height).max().unwrap_or(0))}>{ for names }</ul>
             <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} preserveAspectRatio="none">{ for paths }</svg>
         </>
     }

@@ -28,6 +28,7 @@ mod partition;
 mod pictogram;
 mod pins;
 mod plate;
+mod queue;
 mod resting;
 mod room;
 mod route;
@@ -185,6 +186,7 @@ impl Board {
             ..Self::default()
         };
         let mut staging = source.placed(layout);
+        source.remove_queued(&mut staging, layout);
         staging.plates = lazy.map_or_else(Vec::new, |lazy| (lazy.plates)(&source.plates));
         let nodes_of_card = source.card.as_ref().map(|card| card.concerned(&staging.scene));
         let relabelled_card = lazy.zip(source.card.as_ref()).map(|(lazy, card)| (lazy.choose_labels)(card, layout));

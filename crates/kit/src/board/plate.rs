@@ -10,10 +10,10 @@ use super::layout::NodeBox;
 use super::pictogram::{crown, strokes};
 use super::staging::Plate;
 use super::svg::{
-    CHIP_PADDING, Font, Svg, area, arrowhead, at, chip_width, coordinates, corner, cross, px, segment, tinted,
+    CHIP_PADDING, Font, Svg, area, arrowhead, at, chip_width, coordinates, corner, cross, joined, px, segment, tinted,
 };
-use super::{Showing, time_left};
-use crate::scene::{Area, Cell, Fact, Pictogram, Piece, Point, SceneNode, Shape, TimerArc, Vital, decimal};
+use super::{Showing, queue, time_left};
+use crate::scene::{Area, Cell, Fact, Pictogram, Piece, Point, Queue, SceneNode, Shape, TimerArc, Vital, decimal};
 use engine::i18n::Lang;
 
 /// The room between two pieces of a value.
@@ -28,6 +28,8 @@ const TAB_MAX: f64 = 130.0;
 const CORNER_RADIUS: f64 = 11.0;
 /// From this width on, a plate has more padding, and a server's header is larger.
 const WIDE_MIN: f64 = 160.0;
+/// In a wider row, a value at the right end would be too far from its label.
+const ALIGNED_WIDTH_MAX: f64 = 400.0;
 /// From the top of a plate to the middle of the line with its name.
 const NAME_Y: f64 = 22.0;
 const DOT_SPACING_MIN: f64 = 9.0;
@@ -35,9 +37,6 @@ const CELL_WIDTH_MIN: f64 = 20.0;
 /// How much wider and higher a log's cell is than its text.
 const CELL_PADDING: f64 = 7.0;
 const CELL_GAP: f64 = 2.0;
-
-/// A queue is drawn as a pile of bricks of this size. It must match the dashes of `.pile` in the style sheet.
-const BRICK: Point = Point { x: 16.0, y: 9.0 };
 
 /// A node as SVG, and where its parts are.
 #[derive(Default)]
@@ -138,7 +137,15 @@ pub fn draw(
         return pen.drawn;
     }
     pen.drawn.svg.rect("node__shape", node_box.area, CORNER_RADIUS);
-    pen.pile(plate.facts.iter().map(|fact| f64::from(fact.pile)).sum());
+    let (queue, mut free_rows) = (
+        plate.facts.iter().find_map(|fact| fact.queue.as_ref()),
+        node_box.rows.saturating_sub(plate.facts.len() as u8),
+    );
+    // Workers need one row more, for the legend.
+    if let Some(queue) = queue.filter(|queue| free_rows <= u8::from(!queue.workers.is_empty())) {
+        free_rows = 0;
+        queue::draw_pile(&mut pen.drawn.svg, queue, node_box.area);
+    }
     if node.glance.crowned && node.vital != Vital::Down {
         pen.fill_header();
     }
@@ -151,8 +158,14 @@ pub fn draw(
     let mut spare_rows = usize::from(node_box.rows).saturating_sub(pinned);
     let mut take_spare_row = || spare_rows.checked_sub(1).map(|rest| spare_rows = rest).is_some();
     let shown = plate.facts.iter().filter(|fact| is_pinned(fact.id) || take_spare_row());
-    for (row, fact) in (0..node_box.rows).zip(shown) {
+    let mut row = 0;
+    for fact in shown.take(node_box.rows.into()) {
         pen.fact(fact, row);
+        row += 1;
+        if let Some(queue) = fact.queue.as_ref().filter(|_| free_rows > 0) {
+            pen.queue(queue, row, free_rows);
+            row += core::mem::take(&mut free_rows);
+        }
     }
     pen.tabs(plate.kind.noun, has_role);
     pen.drawn
@@ -175,19 +188,18 @@ impl Pen<'_> {
         }
     }
 
-    /// Draws a queue behind the text: one brick for each waiting item, from the bottom up, until the plate is full.
-    fn pile(&mut self, mut bricks: f64) {
-        let plate = self.node_box.area;
-        let (side_margins, top_margin, bottom_margin) = (8.0, 6.0, 7.0);
-        // Each row of bricks is one dashed line.
-        let in_row = f64::from(((plate.size.x - side_margins) / BRICK.x) as u8);
-        let mut begin = at(plate.at.x - in_row * BRICK.x / 2.0 + 1.0, corner(plate).y + plate.size.y - bottom_margin);
-        while bricks > 0.0 && begin.y > corner(plate).y + top_margin {
-            let end = at(begin.x + bricks.min(in_row) * BRICK.x - 1.0, begin.y);
-            self.drawn.svg.path("pile", &segment(begin, end));
-            bricks -= in_row;
-            begin.y -= BRICK.y;
+    /// Draws a queue into `rows` rows from `first_row` on. They count as part of the fact that was drawn last.
+    fn queue(&mut self, queue: &Queue, first_row: u8, rows: u8) {
+        let ((left, right), height) = (self.content_edges(), self.node_box.row_height() * f64::from(rows));
+        let room = area(left, self.row_top(first_row) + height / 2.0, right - left, height - 2.0);
+        queue::draw(&mut self.drawn.svg, queue, room, Font::plain(self.font_size), self.showing.lang);
+        if let Some((_, fact)) = self.drawn.facts.last_mut() {
+            *fact = joined(*fact, room);
         }
+    }
+
+    fn row_top(&self, row: u8) -> f64 {
+        corner(self.node_box.area).y + self.node_box.header_height() + self.node_box.row_height() * f64::from(row)
     }
 
     /// Draws the node as a dot. Outside a zone no caption says what it is, so it keeps its shape, and its name if that
@@ -323,7 +335,7 @@ impl Pen<'_> {
         let (large_label_y, large_value_y) = (14.0, 38.0);
         let (stacked_label_y, stacked_value_y) = (9.0, 27.0);
         let ((left, right), height) = (self.content_edges(), self.node_box.row_height());
-        let top = corner(self.node_box.area).y + self.node_box.header_height() + height * f64::from(row);
+        let top = self.row_top(row);
         let row_area = area(left - 3.0, top + height / 2.0, right - left + 6.0, height - 1.0);
         self.drawn.facts.push((fact.id, row_area));
         let plain = Font::plain(self.font_size);
@@ -359,7 +371,7 @@ impl Pen<'_> {
             (x, y) = (left, top + large_value_y);
         } else if self.node_box.stacked {
             (x, y) = (left.max(row_area.at.x - (value_width - GAP) / 2.0), top + stacked_value_y);
-        } else if !fact.label.is_empty() && !fact.value.iter().any(fills_row) {
+        } else if !fact.label.is_empty() && !fact.value.iter().any(fills_row) && right - left < ALIGNED_WIDTH_MAX {
             // A labelled value of fixed width is right-aligned.
             x = x.max(right - value_width + GAP);
         }

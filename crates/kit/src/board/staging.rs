@@ -6,7 +6,8 @@
 use super::history::History;
 use super::layout::Layout;
 use super::partition::Partition;
-use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, Site, Subject, Way, Zone};
+use super::traffic::Sprite;
+use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, SceneMessage, Site, Subject, Vital, Way, Zone};
 use engine::sim::{LossReason, MessageId, Micros, NodeId, RecordId};
 
 /// A stage that is narrower than this draws discs, if the lesson has a table of nodes.
@@ -109,6 +110,23 @@ impl Staging {
             card: None,
             ..*self
         }
+    }
+
+    /// Removes from `placed` the messages that wait at a paused node whose workers are drawn. They are tiles of its
+    /// queue. One that the card is about stays.
+    pub(super) fn remove_queued(&self, placed: &mut Self, layout: &Layout) {
+        let is_tile = |message: &SceneMessage| {
+            let (receiver, facts) = (message.to.index(), &self.plates[message.to.index()].facts);
+            self.scene.nodes[receiver].vital == Vital::Paused
+                && Sprite::progress(message, self.stepped_at) == 1.0
+                && facts.iter().any(|fact| fact.queue.as_ref().is_some_and(|queue| !queue.workers.is_empty()))
+                && facts.len() < layout.node_box(message.to).rows.into()
+                && !self.card.iter().flat_map(|card| &card.trails).any(|trail| trail.id == message.id)
+        };
+        // There is one capsule for each message, in the same order.
+        let mut messages = self.scene.messages.iter();
+        placed.capsules.retain(|_| messages.next().is_some_and(|message| !is_tile(message)));
+        placed.scene.messages.retain(|message| !is_tile(message));
     }
 
     /// The nodes that autoplay shows; `None` if it shows all.

@@ -1,6 +1,8 @@
 //! What a node's plate and a message's capsule say.
 
 use super::{Cell, Dot, TimerArc, Tint};
+use super::{Queue, QueuedCall};
+use std::rc::Rc;
 
 /// The picture of a kind of node.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -97,14 +99,14 @@ pub struct Fact {
     pub value: Vec<Piece>,
     /// Whether it is on disk. Other facts vanish while the node is down.
     pub durable: bool,
-    /// See [`Fact::piled`].
-    pub(crate) pile: u16,
+    /// See [`Fact::queued`].
+    pub(crate) queue: Option<Rc<Queue>>,
 }
 
 impl Fact {
     /// A fact in memory.
     pub fn new(id: &'static str, label: &'static str, value: Vec<Piece>) -> Self {
-        Self { id, label, value, durable: false, pile: 0 }
+        Self { id, label, value, durable: false, queue: None }
     }
 
     /// A fact in memory whose value is a few words.
@@ -112,9 +114,15 @@ impl Fact {
         Self::new(id, label, vec![Piece::Words(words.into())])
     }
 
-    /// The same fact, about a queue of this length. Its plate fills from below, with a brick for each that waits.
+    /// The same fact, about a queue of this length, whose calls are all alike: see [`Fact::queued`].
     pub fn piled(self, waiting: usize) -> Self {
-        Self { pile: u16::try_from(waiting).unwrap_or(u16::MAX), ..self }
+        self.queued(vec![QueuedCall::First; waiting.min(u16::MAX.into())], Vec::new())
+    }
+
+    /// The same fact, about these waiting calls, the oldest first, and what each worker serves. They are drawn as tiles,
+    /// in the rows that the plate's facts leave free. A plate without such rows fills from below, behind its text.
+    pub fn queued(self, waiting: Vec<QueuedCall>, workers: Vec<Option<QueuedCall>>) -> Self {
+        Self { queue: Some(Rc::new(Queue { waiting, workers })), ..self }
     }
 
     /// The same fact, on disk.

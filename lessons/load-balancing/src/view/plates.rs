@@ -29,7 +29,7 @@ pub fn zones(protocol: &Balancing, lang: Lang) -> Vec<Zone> {
     let (first_on_laptop, second_on_laptop) = if all <= ONE_ROW_MAX {
         let (widest_plate_px, whole_row_px) = (134.0, 860.0);
         let row =
-            Spot::on_stage().y(1.0).box_width_px(f64::min(widest_plate_px, whole_row_px / f64::from(all))).box_rows(3);
+            Spot::on_stage().y(1.0).box_width_px(f64::min(widest_plate_px, whole_row_px / f64::from(all))).box_rows(5);
         (row.x(x_of(0)..=x_of(half - 1)), row.x(x_of(half)..=x_of(all - 1)))
     } else {
         let row = Spot::on_stage().x(0.0..=1.0).box_width_px(84.0).box_rows(1);

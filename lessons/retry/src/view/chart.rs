@@ -134,8 +134,8 @@ pub fn chart(world: &World<Retry>, past: &Past<'_>, lang: Lang) -> Option<Chart>
 
 fn line_labels(lang: Lang) -> [&'static str; 4] {
     match lang {
-        Lang::En => ["offered", "goodput", "capacity", "queue"],
-        Lang::Zh => ["请求量", "有效吞吐量", "处理能力", "排队"],
+        Lang::En => ["calls sent", "answered in time", "can handle", "waiting"],
+        Lang::Zh => ["发出的调用", "及时答复", "处理能力", "排队"],
     }
 }
 

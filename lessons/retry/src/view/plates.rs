@@ -15,7 +15,7 @@ use crate::protocol::{
 use crate::story::goodput_percent;
 use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, Power, Slot, World};
-use kit::scene::{Capsule, Dot, Fact, Form, NodeKind, Pictogram, Piece, Spot, TimerArc, Zone};
+use kit::scene::{Capsule, Dot, Fact, Form, NodeKind, Pictogram, Piece, QueuedCall, Spot, TimerArc, Zone};
 use kit::{NOBODY, timer_arc};
 
 /// How many idempotency keys the service's plate shows.
@@ -45,6 +45,9 @@ pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
             .on_phone(Spot::on_stage().x(0.0..=1.0).y(0.0..=0.16))
             .captioned(lang.pick("Clients", "客户端")),
     };
+    if is_crowd && !burst::is_burst(retry) {
+        return zones_with_queue(client_zone);
+    }
     let log_and_backup_x = if is_crowd { 1.0 } else { 0.5 };
     let laptop = Spot::on_stage().x(log_and_backup_x).box_width_px(190.0).box_rows(1);
     let phone = Spot::on_stage().y(0.48).box_width_px(128.0).box_rows(1);
@@ -55,6 +58,20 @@ pub fn zones(retry: &Retry, lang: Lang) -> Vec<Zone> {
         Zone::of(Form::Line, [SERVICE])
             .on_laptop(Spot::on_stage().x(1.0).y(0.5).box_width_px(260.0).box_rows(service_rows).large())
             .on_phone(Spot::on_stage().x(0.5).y(1.0).box_width_px(360.0).box_rows(service_rows)),
+    ]
+}
+
+/// The service's plate is large enough for its queue. On a phone, the log and the backup stand beside the crowd.
+fn zones_with_queue(crowd: Zone) -> Vec<Zone> {
+    let laptop = Spot::on_stage().x(1.0).box_width_px(190.0).box_rows(1);
+    let phone = Spot::on_stage().x(1.0).box_width_px(112.0);
+    vec![
+        crowd.on_phone(Spot::on_stage().x(0.0..=0.62).y(0.0..=0.16)),
+        Zone::of(Form::Line, [OPERATOR]).on_laptop(laptop.y(0.0)).on_phone(phone.y(0.0)).introduced_later(),
+        Zone::of(Form::Line, [BACKUP]).on_laptop(laptop.y(1.0)).on_phone(phone.y(0.19)).introduced_later(),
+        Zone::of(Form::Line, [SERVICE])
+            .on_laptop(Spot::on_stage().x(1.0).y(0.5).box_width_px(580.0).box_rows(9))
+            .on_phone(Spot::on_stage().x(0.5).y(1.0).box_width_px(420.0).box_rows(7)),
     ]
 }
 
@@ -177,11 +194,14 @@ fn load_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact>
     let Some(service) = slot.node.as_ref().and_then(Node::service) else {
         return Vec::new();
     };
-    let (mut waiting, mut abandoned) = (0, 0);
-    for call in service.queue.iter().map(|job| &job.call).chain(held_by_pause(world)) {
-        waiting += 1;
-        abandoned += usize::from(!is_awaited(world, call));
-    }
+    let as_tile = |call: &Call| match call.attempt {
+        _ if !is_awaited(world, call) => QueuedCall::Abandoned,
+        0 | 1 => QueuedCall::First,
+        _ => QueuedCall::Retry,
+    };
+    let queue = Vec::from_iter(service.queue.iter().map(|job| &job.call).chain(held_by_pause(world)).map(as_tile));
+    let workers = service.workers.iter().map(|job| job.as_ref().map(|job| as_tile(&job.call))).collect();
+    let (waiting, abandoned) = (queue.len(), queue.iter().filter(|call| **call == QueuedCall::Abandoned).count());
     let abandoned_style = if abandoned == 0 { Piece::Words } else { Piece::Bad };
     let is_behind = slot.power == Power::Up && abandoned * 2 > waiting;
     let label = if is_behind { lang.pick("is running", "正在运行") } else { lang.pick("answers", "答复") };
@@ -199,7 +219,7 @@ fn load_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fact>
     };
     vec![
         Fact::new("goodput", label, vec![answers]),
-        Fact::words("queue", lang.pick("calls waiting", "积压的调用"), waiting.to_string()).piled(waiting),
+        Fact::words("queue", lang.pick("calls waiting", "积压的调用"), waiting.to_string()).queued(queue, workers),
         Fact::new(
             "stale",
             lang.pick("of those, given up", "其中已被放弃"),

@@ -40,6 +40,10 @@ const SHIFT_S: u64 = 4;
 
 pub fn strip(view: &View) -> Html {
     let snapshot = view.snapshot;
+    // Without a slider below it, the chart need not keep to the timeline's window.
+    let own_window = cards::hides_controls(view.player).then(|| whole_run(view));
+    let chart = chart(view).filter(|_| !has_large_chart(view));
+    let chart = chart.map(|chart| chart.reform(move |window| own_window.unwrap_or(window)));
     html! {
         <div class="lesson__strip">
             { view.late(|views| views.above_timeline) }
@@ -47,7 +51,7 @@ pub fn strip(view: &View) -> Html {
                 <Timeline status={snapshot.status.clone()} marks={snapshot.marks.clone()} branches={snapshot.branches.clone()}
                     lanes={&view.queries.lanes} revision={snapshot.revision} actors={view.lane_nodes.clone()}
                     since={timeline_window(view)} flags={view.explanation.timeline_flags().clone()}
-                    chart={chart(view).filter(|_| !has_large_chart(view))} zooms={view.player.is_free()}
+                    {chart} zooms={view.player.is_free()}
                     is_playing={view.player.clock().is_running()} on={&view.on.command} />
             </Deferred>
         </div>
@@ -106,8 +110,11 @@ pub fn large_figure(view: &View) -> Option<Html> {
         return Some(html! { <><Sheet css={logs::STYLE} />{ log_table(view, setting) }</> });
     }
     let chart = chart(view).filter(|_| has_large_chart(view))?;
-    let whole_run = Stretch::fitted(Micros::ZERO, view.snapshot.status.now, CARD_SPAN_MIN);
-    Some(html! { <div class="main-chart" data-role="chart">{ chart.emit(whole_run) }</div> })
+    Some(html! { <div class="main-chart" data-role="chart">{ chart.emit(whole_run(view)) }</div> })
+}
+
+fn whole_run(view: &View) -> Stretch {
+    Stretch::fitted(Micros::ZERO, view.snapshot.status.now, CARD_SPAN_MIN)
 }
 
 fn has_large_chart(view: &View) -> bool {

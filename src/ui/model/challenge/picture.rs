@@ -52,11 +52,13 @@ pub struct PlateRows {
     has_answer: bool,
     /// In the place of the picture's width.
     width_px: Option<f64>,
+    /// The rows that the facts leave free for a queue's tiles.
+    queue_rows: usize,
 }
 
 impl PlateRows {
     pub const fn of(nodes: &'static str, facts: &'static [&'static str]) -> Self {
-        Self { nodes, facts, label: None, has_role: false, has_answer: false, width_px: None }
+        Self { nodes, facts, label: None, has_role: false, has_answer: false, width_px: None, queue_rows: 0 }
     }
 
     pub const fn of_clients(nodes: &'static str) -> Self {
@@ -75,8 +77,12 @@ impl PlateRows {
         Self { width_px: Some(width_px), ..self }
     }
 
+    pub const fn with_queue_rows(self, queue_rows: usize) -> Self {
+        Self { queue_rows, ..self }
+    }
+
     fn count(&self) -> usize {
-        self.facts.len() + usize::from(self.has_answer)
+        self.facts.len() + self.queue_rows + usize::from(self.has_answer)
     }
 }
 

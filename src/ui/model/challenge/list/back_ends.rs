@@ -242,7 +242,7 @@ pub static STORM: Challenge = Challenge {
     first: Round {
         task: "storm",
         settings: "",
-        picture: Picture::new(&["C*", "S"], 300.0, &[PlateRows::of("S", &["goodput", "queue", "stale"])])
+        picture: Picture::new(&["C*", "S"], 480.0, &[PlateRows::of("S", &["goodput", "queue"]).with_queue_rows(3)])
             .with_crowd(("20 clients", "20 个客户端")),
         tools: &[Tool::new(("Send one more payment", "再发一笔付款"), "request C1 pay 5"), CRASH_SERVICE],
         pace: Pace::stopping_at(&[]).in_spans(Micros::from_ms(1_000), Micros::from_s(6)),
