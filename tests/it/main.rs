@@ -38,6 +38,7 @@ mod newer_acts;
 mod outlooks;
 mod partitions;
 mod playground;
+mod poor_links;
 mod positional_macros;
 mod predictions_on_faults;
 mod predictions_on_replicas;

@@ -154,19 +154,26 @@ fn draw_thin_arrow(svg: &mut Svg, path: Way, head_length: f64) {
 
 impl Board {
     /// Whether to hide message `index` because it overlaps text, given the `positions` of all messages.
-    /// A message is never hidden if it has a label, is a tiny dot, was placed for a pause, or was lost.
+    /// One with a label is hidden only while it passes behind the plate of a third node. A message is never hidden if it
+    /// is a tiny dot, was placed for a pause, or was lost.
     pub fn is_under_words(&self, index: usize, positions: &[Point]) -> bool {
         // A label may be overlapped this far before its text is.
         const LABEL_PADDING: f64 = 5.0;
         let area = |index: usize| Area { at: positions[index], size: self.sprites[index].look.size() };
         let sprite = &self.sprites[index];
-        if sprite.look.has_words() || sprite.look.is_tiny_dot() || sprite.rest.is_some() {
+        if sprite.look.is_tiny_dot() || sprite.rest.is_some() || sprite.look.lost.is_some() {
             return false;
+        }
+        if sprite.look.has_words() {
+            let (message, label) = (&self.scene.messages[index], grown(area(index), -LABEL_PADDING));
+            let mut plates = self.scene.nodes.iter().zip(&self.figures).filter(|(_, figure)| !figure.is_dot);
+            let is_third = |id| id != message.from && id != message.to && !self.room.absent.contains(&id);
+            return plates.any(|(node, figure)| is_third(node.id) && figure.area.meets(&label));
         }
         let own_area = grown(area(index), -1.0);
         let overlaps_label =
             |other: usize| self.sprites[other].look.has_words() && grown(area(other), -LABEL_PADDING).meets(&own_area);
-        sprite.look.lost.is_none() && (self.room.covers_text(own_area) || (0..positions.len()).any(overlaps_label))
+        self.room.covers_text(own_area) || (0..positions.len()).any(overlaps_label)
     }
 
     /// The position at which each message is drawn at the time `now`.

@@ -14,6 +14,8 @@ use engine::sim::{MessageId, Micros, NodeId};
 
 /// Once this many messages have a label, only required labels are added.
 const LABELS_MAX: usize = 8;
+/// More like messages than this share the one label that their kind requires.
+const OWN_LABELS_MAX: usize = 4;
 /// The number of time intervals in which a flight is sampled.
 const SAMPLES: u32 = 24;
 /// The sideways offsets that are tried. At 0 a label is centred on its arrow, and at ±1 it just touches it.
@@ -80,6 +82,11 @@ impl Candidate<'_> {
             _ => self.capsule.verb.bytes().filter(is_not_digit).eq(other.capsule.verb.bytes().filter(is_not_digit)),
         };
         says_same && one.glyph == two.glyph && one.lost.is_some() == two.lost.is_some()
+    }
+
+    /// Whether so many messages are like it that they share one label.
+    pub fn is_one_of_many(&self, all: &[Candidate]) -> bool {
+        all.iter().filter(|other| self.is_like(other)).count() > OWN_LABELS_MAX
     }
 
     /// Whether it stays on the stage after it has stopped moving.
@@ -167,7 +174,11 @@ impl Layout {
                 };
                 let is_eligible = match is_required {
                     true => candidate.message.lost.is_none(),
-                    false => earlier_decision(candidate).is_none() && labels.len() < LABELS_MAX,
+                    false => {
+                        earlier_decision(candidate).is_none()
+                            && labels.len() < LABELS_MAX
+                            && !candidate.is_one_of_many(candidates)
+                    }
                 };
                 if is_eligible && !labels.iter().any(|label| shares_label(label.candidate)) {
                     let group: Vec<_> = candidates.iter().filter(|it| !it.is_periodic && shares_label(it)).collect();

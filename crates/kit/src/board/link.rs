@@ -2,6 +2,7 @@
 //! parallel lines. A link across a partition is two stubs that end at the wall between the sides.
 
 use super::layout::Layout;
+use super::poor_links::zigzag;
 use super::room::Occupancy;
 use super::staging::{Card, Staging};
 use super::svg::{Svg, arrowhead, curve, segment};
@@ -54,19 +55,24 @@ pub fn draw(
         is_unrelated_cut || is_at_offline_site || room.absent.contains(&link.a) || room.absent.contains(&link.b)
     };
     let draw_link = |link: &SceneLink| {
-        let mut class = "link".to_owned();
+        let (mut class, poor) = ("link".to_owned(), staging.poor_link(link));
         for (applies, modifier) in [
             (staging.transient_links.contains(&(link.a, link.b)), " link--transient"),
             (card.is_first && card.trails.is_empty(), " link--shown"),
             (card.names_link(link.a, link.b), " link--shown link--named"),
             (link.special, " link--special"),
+            (poor.is_some(), " link--shown link--poor"),
+            (poor.is_some_and(|poor| poor.is_lossy), " link--lossy"),
             (link.cut_ab && link.cut_ba, " link--cut"),
             (link.cut_ab != link.cut_ba, " link--half"),
             (is_left_out(link), " link--absent"),
         ] {
             class += if applies { modifier } else { "" };
         }
-        let markup = markup(link, crossings(link), has_stubs, layout.font_size);
+        let markup = match poor {
+            Some(poor) => poor_markup(link.way, poor.is_slow),
+            None => markup(link, crossings(link), has_stubs, layout.font_size),
+        };
         (class, markup.into())
     };
     links.iter().map(draw_link).collect()
@@ -108,6 +114,13 @@ fn markup(link: &SceneLink, crossings: Option<(f64, f64)>, has_stubs: bool, mark
     if link.special {
         svg.circle("link__mark", link.way.at(0.5), SPECIAL_DOT_RADIUS);
     }
+    svg.text
+}
+
+fn poor_markup(way: Way, is_slow: bool) -> String {
+    let mut svg = Svg::default();
+    svg.path("link__hit", &curve(way));
+    svg.path("link__wire", &if is_slow { zigzag(way) } else { curve(way) });
     svg.text
 }
 

@@ -28,6 +28,7 @@ mod partition;
 mod pictogram;
 mod pins;
 mod plate;
+mod poor_links;
 mod queue;
 mod resting;
 mod room;
@@ -46,6 +47,7 @@ pub use marks::{DrawnMarks, Marks, Remedy, RemedyPlace};
 pub use naming::{mentions, plain_text};
 pub use partition::{Partition, Side, fence, intersection, sides};
 pub use pictogram::strokes;
+pub use poor_links::PoorLink;
 pub use staging::{Card, Ending, Plate, Staging, Trail};
 pub use svg::{joined, segment, within};
 pub use traffic::Sprite;
@@ -138,6 +140,7 @@ struct LazyDrawing {
     add_labels: fn(&[Candidate], &Staging, &mut Vec<MessageId>) -> Vec<MessageId>,
     place_while_paused: fn(&mut Traffic, Messages, &[MessageId], &Staging, &mut [Sprite]),
     pins: fn(&Card, &Staging, &Layout, &mut Occupancy, &mut Svg),
+    link_labels: fn(&Staging, &Layout, &mut Occupancy, &mut Svg),
 }
 
 static LAZY_DRAWING: LazyDrawing = LazyDrawing {
@@ -150,6 +153,7 @@ static LAZY_DRAWING: LazyDrawing = LazyDrawing {
         traffic.place_while_paused(messages, required_labels, staging, sprites)
     },
     pins: pins::draw,
+    link_labels: poor_links::draw_labels,
 };
 
 impl Board {
@@ -186,7 +190,7 @@ impl Board {
             ..Self::default()
         };
         let mut staging = source.placed(layout);
-        source.remove_queued(&mut staging, layout);
+        source.remove_queued(&mut staging);
         staging.plates = lazy.map_or_else(Vec::new, |lazy| (lazy.plates)(&source.plates));
         let nodes_of_card = source.card.as_ref().map(|card| card.concerned(&staging.scene));
         let relabelled_card = lazy.zip(source.card.as_ref()).map(|(lazy, card)| (lazy.choose_labels)(card, layout));
@@ -211,6 +215,13 @@ impl Board {
         let highlighted = nodes_of_card.as_deref().filter(|_| card.dims_others());
         board.links = link::draw(&staging, card, highlighted, &board.room, layout);
         draw_marks(&staging, &mut board.room);
+        // A card's messages and pins choose their places first. Otherwise a link's label does, so that it never moves.
+        let link_labels = |room: &mut Occupancy, notes: &mut Svg, staging: &Staging| {
+            lazy.inspect(|lazy| (lazy.link_labels)(staging, layout, room, notes));
+        };
+        if card.pins.is_empty() {
+            link_labels(&mut board.room, &mut notes, &staging);
+        }
         let mut traffic = Traffic { layout, card, showing, room: &mut board.room };
         if let Some(lazy) = lazy {
             board.trails = (lazy.trails)(&mut traffic, &staging, &mut notes);
@@ -219,6 +230,9 @@ impl Board {
         board.flights = traffic.draw_arrows(&staging, &mut board.sprites);
         if let Some(lazy) = lazy {
             (lazy.pins)(card, &staging, layout, &mut board.room, &mut notes);
+        }
+        if !card.pins.is_empty() {
+            link_labels(&mut board.room, &mut notes, &staging);
         }
         board.notes = notes.text.into();
         board.scene = staging.scene;

@@ -74,7 +74,9 @@ fn label_each_kind(candidates: &[Candidate], labelled: &mut Vec<MessageId>) -> V
                 true => other.message.glyph == *glyph,
                 false => other.is_like(candidate),
             });
-            let is_distinct = !candidate.is_periodic && !chosen.iter().any(|other| other.repeats(candidate));
+            let is_distinct = !candidate.is_periodic
+                && !candidate.is_one_of_many(candidates)
+                && !chosen.iter().any(|other| other.repeats(candidate));
             let is_in_this_pass = labelled.contains(&id) == had_label;
             if is_in_this_pass && (had_label || is_first_of_kind || is_distinct) {
                 required_labels.extend(is_first_of_kind.then_some(id));

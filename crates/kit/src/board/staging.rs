@@ -6,8 +6,9 @@
 use super::history::History;
 use super::layout::Layout;
 use super::partition::Partition;
+use super::poor_links::PoorLink;
 use super::traffic::Sprite;
-use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, SceneMessage, Site, Subject, Vital, Way, Zone};
+use crate::scene::{Capsule, Fact, Glyph, Lamp, NodeKind, Piece, Scene, SceneMessage, Site, Subject, Way, Zone};
 use engine::sim::{LossReason, MessageId, Micros, NodeId, RecordId};
 
 /// A stage that is narrower than this draws discs, if the lesson has a table of nodes.
@@ -26,6 +27,8 @@ pub struct Staging {
     pub periodic: Vec<MessageId>,
     /// The links that are in the scene only while a message is on them.
     pub transient_links: Vec<(NodeId, NodeId)>,
+    /// The links that are slow, or lose messages.
+    pub poor_links: Vec<PoorLink>,
     /// The time of the last step. The messages have not changed since.
     pub stepped_at: Micros,
     /// The messages that were delayed, and by how much in words.
@@ -98,6 +101,7 @@ impl Staging {
             capsules: self.capsules.clone(),
             periodic: self.periodic.clone(),
             transient_links: self.transient_links.clone(),
+            poor_links: self.poor_links.clone(),
             delayed: self.delayed.clone(),
             partition: layout.partition.clone(),
             zones: self.zones.clone(),
@@ -112,15 +116,13 @@ impl Staging {
         }
     }
 
-    /// Removes from `placed` the messages that wait at a paused node whose workers are drawn. They are tiles of its
-    /// queue. One that the card is about stays.
-    pub(super) fn remove_queued(&self, placed: &mut Self, layout: &Layout) {
+    /// Removes from `placed` the messages that have reached a node whose workers are drawn, and wait there as in a pause.
+    /// They are tiles of its queue. One that the card is about stays.
+    pub(super) fn remove_queued(&self, placed: &mut Self) {
+        let has_workers = |fact: &Fact| fact.queue.as_ref().is_some_and(|queue| !queue.workers.is_empty());
         let is_tile = |message: &SceneMessage| {
-            let (receiver, facts) = (message.to.index(), &self.plates[message.to.index()].facts);
-            self.scene.nodes[receiver].vital == Vital::Paused
+            self.plates[message.to.index()].facts.iter().any(has_workers)
                 && Sprite::progress(message, self.stepped_at) == 1.0
-                && facts.iter().any(|fact| fact.queue.as_ref().is_some_and(|queue| !queue.workers.is_empty()))
-                && facts.len() < layout.node_box(message.to).rows.into()
                 && !self.card.iter().flat_map(|card| &card.trails).any(|trail| trail.id == message.id)
         };
         // There is one capsule for each message, in the same order.

@@ -146,6 +146,8 @@ impl Picture {
         let Scene { nodes: all, links, .. } = &mut staging.scene;
         let row = |id: NodeId| self.row_of(&all[id.index()].name);
         links.retain(|link| self.has_links_in_rows || row(link.a) != row(link.b));
+        // A challenge sets its links before the player begins, so they are not faults.
+        staging.poor_links.clear();
         keep_only(&mut staging, &nodes);
         for ((node, plate), id) in staging.scene.nodes.iter_mut().zip(&mut staging.plates).zip(&nodes) {
             let Some(rows) = self.plate_of(&node.name) else {

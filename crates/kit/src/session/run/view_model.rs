@@ -9,6 +9,7 @@ use crate::board::{Card, Ending, Partition, Plate, Side, Staging, Trail, sides};
 use crate::scene::{Fact, Form, Glance, Piece, Scene, SceneLink, SceneNode, Site, Subject, Vital, groups};
 use crate::session::api::session::Session;
 use crate::session::view::fault_labels::short;
+use crate::session::view::poor_links::poor_links;
 use crate::session::world::monitored::Passage;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::{Lang, say};
@@ -90,6 +91,7 @@ impl AnyRun {
             capsules,
             periodic,
             transient_links: scene.links.iter().filter(is_transient).map(|link| (link.a, link.b)).collect(),
+            poor_links: poor_links(&scene, world.network(), self.first_link_settings(), lang),
             stepped_at: self.state.at.now,
             delayed: Vec::new(),
             lamps: world.lamps(lang),

@@ -5,3 +5,4 @@ pub(super) mod draw;
 pub(super) mod fault_labels;
 pub(super) mod filter;
 pub(super) mod paths;
+pub(super) mod poor_links;
