@@ -189,19 +189,25 @@ pub fn stored_run_sources(lessons: &Path) -> Result<Vec<PathBuf>, String> {
 
 /// The files that list a lesson's stored runs: `runs.txt`, which may not exist yet, and each release's `released*.txt`.
 fn run_lists(folder: &Path) -> Result<Vec<PathBuf>, String> {
+    Ok([vec![record_path(folder, "runs.txt")], released_lists(folder)?].concat())
+}
+
+/// The files `released/released*.txt` in a lesson's folder, sorted.
+pub fn released_lists(folder: &Path) -> Result<Vec<PathBuf>, String> {
+    let folder = folder.join("released");
+    let mut lists = Vec::new();
+    if !folder.is_dir() {
+        return Ok(lists);
+    }
     let with_path = |error: std::io::Error| format!("{}: {error}", folder.display());
-    let mut lists = vec![record_path(folder, "runs.txt")];
-    let released = folder.join("released");
-    let folder = if released.is_dir() { &released } else { folder };
-    for entry in fs::read_dir(folder).map_err(with_path)? {
+    for entry in fs::read_dir(&folder).map_err(with_path)? {
         let name = entry.map_err(with_path)?.file_name();
         let name = name.to_string_lossy();
         if name.starts_with("released") && name.ends_with(".txt") {
             lists.push(folder.join(&*name));
         }
     }
-    // `runs.txt` stays first. The others are sorted, since `read_dir` has no fixed order.
-    lists[1..].sort();
+    lists.sort();
     Ok(lists)
 }
 

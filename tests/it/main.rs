@@ -55,5 +55,6 @@ mod story;
 mod story_declarations;
 mod strip;
 mod task_conditions;
+mod timers;
 mod tokens;
 mod verdicts;

@@ -13,6 +13,7 @@ fn they_replay_to_their_digests_and_open_in_their_playgrounds() {
     replay(include_str!("released/playgrounds-883e767d.txt"), 8);
     replay(include_str!("released/playgrounds-0.1.6.txt"), 4);
     replay(include_str!("released/playgrounds-0.1.7.txt"), 2);
+    replay(include_str!("released/playgrounds-0.1.9.txt"), 18);
 }
 
 fn replay(rows: &str, count: usize) {

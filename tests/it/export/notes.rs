@@ -12,7 +12,8 @@ use std::collections::{BTreeMap, BTreeSet};
 const RELEASED: &str = concat!(
     include_str!("../released/notes-ecbe544f.txt"),
     include_str!("../released/notes-883e767d.txt"),
-    include_str!("../released/notes-0.1.6.txt")
+    include_str!("../released/notes-0.1.6.txt"),
+    include_str!("../released/notes-0.1.9.txt")
 );
 
 /// The path to each field of a value.

@@ -1,4 +1,4 @@
-//! The step at which each task is solved in recorded runs. Marks depend on it, so a lesson's `solved.txt` never changes.
+//! The step at which each task is solved in recorded runs. Marks depend on it, so a lesson's `solved.txt` only grows.
 //!
 //! | row | holds |
 //! | --- | --- |
@@ -8,6 +8,8 @@
 //! The step `-` means that the task is not solved. Wholly random runs would solve almost none, whereas some variations
 //! of a solution still solve the task, and others narrowly fail.
 
+use super::released::{is_released, released_runs};
+use super::tasks::play_script;
 use crate::Tested;
 use crate::seeds::sample;
 use engine::i18n::Lang;
@@ -16,12 +18,17 @@ use kit::session::{Playable, Session};
 
 /// The variations of each script that a full test run plays. `NETSPLIT_SWEEP` plays all recorded ones.
 const VARIATIONS: u64 = 3;
+/// The variations of each script that are recorded.
+const VARIATIONS_RECORDED: u64 = 100;
 /// A variation may take twice the steps of its script, plus this number.
 const STEPS_EXTRA: u32 = 500;
 
 pub fn tasks_are_solved_at_their_recorded_steps(entry: &Tested) {
+    if is_released(entry) && std::env::var_os("NETSPLIT_FREEZE").is_some() {
+        append_missing_rows(entry);
+    }
     let rows = entry.rows("solved.txt");
-    assert_eq!(rows.is_empty(), !super::released::is_released(entry), "a released lesson has solved.txt");
+    assert_eq!(rows.is_empty(), !is_released(entry), "a released lesson has solved.txt");
     for row in &rows {
         let words: Vec<&str> = row.split(' ').collect();
         let run = (entry.open_link)(words[1]).unwrap_or_else(|error| panic!("{row}: {error:?}"));
@@ -42,6 +49,37 @@ pub fn tasks_are_solved_at_their_recorded_steps(entry: &Tested) {
             _ => panic!("solved.txt: {row}"),
         }
     }
+}
+
+/// For a release: adds the tasks' scripts in the newest edition, and the released solutions that have no row yet.
+fn append_missing_rows(entry: &Tested) {
+    let path = entry.folder().join("released/solved.txt");
+    let mut text = std::fs::read_to_string(&path).unwrap_or_default();
+    let has_row = |text: &str, kind: &str, link: &str| text.contains(&format!("{kind} {link} "));
+    let add_run = |text: &mut String, link: &str| {
+        if !has_row(text, "run", link) {
+            let run = (entry.open_link)(link).unwrap();
+            let tasks = run.tasks().into_iter().filter(|task| task.fits);
+            let steps = String::from_iter(tasks.map(|task| format!(" {}={}", task.id, solved_at(&*run, task.id))));
+            *text += &format!("run {link}{steps}\n");
+        }
+    };
+    for task in (entry.task_scripts)() {
+        for script in [task.solution, task.tempting] {
+            let link = play_script(entry, &task, script, 1).link().unwrap();
+            add_run(&mut text, &link);
+            if !has_row(&text, "varied", &link) {
+                let run = (entry.open_link)(&link).unwrap();
+                let step = |seed| solved_at(&*varied(entry, &*run, seed, &mut |_| ()), task.id);
+                let steps = Vec::from_iter((0..VARIATIONS_RECORDED).map(step));
+                text += &format!("varied {link} {} {}\n", task.id, steps.join(" "));
+            }
+        }
+    }
+    for run in released_runs(entry).iter().filter(|run| run.name.starts_with("task.")) {
+        add_run(&mut text, &run.link);
+    }
+    std::fs::write(path, text).unwrap();
 }
 
 fn solved_at(run: &dyn Session, id: &str) -> String {

@@ -26,11 +26,16 @@ fn view(session: &dyn Session, task: &TaskScripts) -> TaskView {
     found.expect("a run knows the tasks of its lesson")
 }
 
-fn played(entry: &Entry, task: &TaskScripts, script: &str, seed: u64) -> TaskView {
+pub(super) fn play_script(entry: &Entry, task: &TaskScripts, script: &str, seed: u64) -> Box<dyn Session> {
     let mut session = open(entry, task, seed);
     let script = parse(script, &NamesOf(&*session)).unwrap_or_else(|error| panic!("{}: {error}", task.id));
     assert!(!script.acts.is_empty(), "{}: a stored script does something", task.id);
     play(&mut *session, &script).unwrap_or_else(|error| panic!("{}: {error}", task.id));
+    session
+}
+
+fn played(entry: &Entry, task: &TaskScripts, script: &str, seed: u64) -> TaskView {
+    let mut session = play_script(entry, task, script, seed);
     let view = view(&*session, task);
     if let Some(step) = view.solved {
         session.seek(step);

@@ -2,7 +2,7 @@
 //!
 //! A row has the assignment, the digest, the violated property or `holding`, and the link.
 
-use crate::common::{program, violation};
+use crate::common::{checker, program, violation};
 use engine::sim::digest_hex;
 use netsplit_workshop::CodeLink;
 
@@ -21,6 +21,17 @@ fn links_of_e1105632_replay_to_their_digests_and_verdicts_also_when_shared_again
 #[test]
 fn the_language_is_that_of_e1105632() {
     assert_eq!(python::language(), 0x029e_6039);
+}
+
+/// The guide says that the first counts a repeated request twice, and the second only after a crash.
+#[test]
+fn the_programs_of_the_released_guide_run_and_fail_as_it_says() {
+    let first = include_str!("../../../../tests/released/exactly_once.py");
+    let second = include_str!("../../../../tests/released/exactly_once_remembering.py");
+    for source in [first, second] {
+        let checker = checker("exactly-once", source);
+        assert_eq!((0..500).find_map(|seed| checker.violated(seed).unwrap()), Some("linearizable"));
+    }
 }
 
 fn replay(rows: &str, count: usize) {

@@ -265,6 +265,26 @@ fn the_links_of_0_1_8_keep_their_digests_and_stay_solved() {
     }
 }
 
+/// A row has a round, the moves of its best solution, that run's digest, and the dare with it.
+#[test]
+fn the_dares_and_the_progress_of_0_1_9_keep_their_rounds_moves_and_digests() {
+    let rows = Vec::from_iter(include_str!("../../../../../tests/it/released/challenges-0.1.9.txt").lines());
+    assert_eq!(rows.len(), 30, "the file must stay as it was released");
+    let storage = include_str!("../../../../../tests/it/released/storage-0.1.9.json");
+    let storage: serde_json::Value = serde_json::from_str(storage).unwrap();
+    let won = Progress(storage["netsplit.challenges"].as_str().unwrap().to_owned());
+    for row in rows {
+        let [round, moves, digest, hash] = Vec::from_iter(row.split(' '))[..] else { panic!("{row}") };
+        let Asked::Challenge(challenge, links) = address::parse(hash, &won) else { panic!("{row}") };
+        let Beginning { attempt, dare, refusal } = Beginning::of(challenge, &links, &won, opening(challenge));
+        assert_eq!((&*name(attempt.system), attempt.move_count(), refusal), (round, 0, None), "{row}");
+        let moves = moves.parse().ok();
+        assert_eq!((dare.map(|it| it.move_count()), attempt.system.moves(&won)), (moves, moves), "{row}");
+        let shared = (opening(challenge).open_link)(links.dare.unwrap()).unwrap();
+        assert_eq!(digest_hex(shared.digest()), digest, "{row}");
+    }
+}
+
 #[test]
 fn a_link_opens_in_its_own_edition_and_is_replayed_on_the_fix_in_it() {
     let challenge = list::all().next().unwrap();
