@@ -75,20 +75,9 @@ const SOURCES: [&str; 3] = ["glossary.txt", "en.md", "zh-CN.md"];
 /// The files that a lesson's tests generate.
 const RECORDED: [&str; 3] = ["runs.txt", "digests.txt", "measured.txt"];
 
-/// Finds the file `name` in a lesson's folder. It looks in `recorded/` (files that tests generate), in `released/`
-/// (files frozen by a release), and then in the folder itself, where lessons created before 0.1.6 keep everything.
-#[doc(hidden)]
-pub fn find_file(folder: &Path, name: &str) -> Option<PathBuf> {
-    ["recorded", "released", ""]
-        .into_iter()
-        .map(|subfolder| folder.join(subfolder).join(name))
-        .find(|path| path.exists())
-}
-
-/// The path of a file that tests write, even if it does not exist yet.
-#[doc(hidden)]
+/// The path of a file that a lesson's tests write, even if it does not exist yet.
 pub fn record_path(folder: &Path, name: &str) -> PathBuf {
-    find_file(folder, name).unwrap_or_else(|| folder.join("recorded").join(name))
+    folder.join("recorded").join(name)
 }
 
 /// The glossary of every lesson in a folder of lessons: the lesson's name, and its terms.
@@ -165,7 +154,7 @@ pub fn tile_pictures(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
 /// A table of (lesson, content of its `runs.txt`), and the paths read.
 #[doc(hidden)]
 pub fn run_tables(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
-    table_of(lessons, "runs.txt", "it lists a lesson's stored runs")
+    table_of(lessons, "recorded/runs.txt", "it lists a lesson's stored runs")
 }
 
 /// Rust source for a table of (lesson, content of the file `name`), and the paths that were read. A lesson without the
@@ -173,7 +162,9 @@ pub fn run_tables(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
 fn table_of(lessons: &Path, name: &str, purpose: &str) -> Result<(String, Vec<PathBuf>), String> {
     let (mut table, mut files) = ("&[\n".to_owned(), Vec::new());
     for folder in folders(lessons)? {
-        if let Some((lesson, file)) = folder.file_name().zip(find_file(&folder, name)) {
+        let file = folder.join(name);
+        if file.exists() {
+            let lesson = lesson_name(&folder)?;
             table += &format!("    ({lesson:?}, {:?}),\n", read(&file, purpose)?);
             files.push(file);
         }

@@ -4,8 +4,8 @@
 //! code that calls the functions, so that no layer imports a later one. `wear` adds a chunk's CSS to the document.
 
 use super::browser::chunks::{
-    CHALLENGES_CHUNK, CLASS_CHUNK, Chunk, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK, TOPICS_CHUNK,
-    WORKSHOP_CHUNK,
+    self, CHALLENGES_CHUNK, CLASS_CHUNK, Chunk, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK,
+    TOPICS_CHUNK, WORKSHOP_CHUNK,
 };
 use super::browser::sheet::wear;
 use super::column;
@@ -115,27 +115,15 @@ kit::chunk! {
     fn fetch_topics() -> &'static DrawTopics { &TOPICS }
 }
 
-/// The chunks that [`load`] knows.
-#[cfg(not(feature = "split"))]
-pub const CHUNKS: [Chunk; 14] = [
-    Chunk::Lab,
-    Chunk::Pages,
-    Chunk::Actions,
-    Chunk::Tools,
-    Chunk::Panels,
-    Chunk::Home,
-    CLASS_CHUNK,
-    WORKSHOP_CHUNK,
-    DESIGNER_CHUNK,
-    PRACTICE_CHUNK,
-    READING_CHUNK,
-    STORY_CHUNK,
-    CHALLENGES_CHUNK,
-    TOPICS_CHUNK,
-];
+/// Lets the layers below load chunks. A build that is not split has them all from now on.
+pub fn connect() {
+    chunks::set_loader(|chunk| Box::pin(load(chunk)));
+    #[cfg(not(feature = "split"))]
+    fill_all();
+}
 
 /// Fetches a chunk, applies its styles and fills its slots.
-pub async fn load(chunk: Chunk) -> Result<(), Missing> {
+async fn load(chunk: Chunk) -> Result<(), Missing> {
     match chunk {
         Chunk::Lab => wear(fill_lab(fetch_lab().await?).style),
         Chunk::Pages => wear(fill_pages(fetch_pages().await?).style),
@@ -158,24 +146,21 @@ pub async fn load(chunk: Chunk) -> Result<(), Missing> {
 
 /// Fills every slot, in a build that is not split into chunks.
 #[cfg(not(feature = "split"))]
-pub fn fill_all() {
-    static FILLED: std::sync::Once = std::sync::Once::new();
-    FILLED.call_once(|| {
-        fill_lab(&PARTS);
-        fill_pages(&PAGES);
-        fill_tools(&TOOLS_CHUNK);
-        fill_panels(&INSIDE);
-        fill_actions(&ACTIONS);
-        home::HOME_SLOT.fill(&HOME);
-        fill_class(&CLASS);
-        fill_workshop(&WORKSHOP);
-        fill_designer(&DESIGNER);
-        PRACTICE_SLOT.fill(&PRACTICE);
-        READING_SLOT.fill(&READING);
-        fill_story(&STORY);
-        CHALLENGES_SLOT.fill(&CHALLENGES);
-        TOPICS_SLOT.fill(&TOPICS);
-    });
+fn fill_all() {
+    fill_lab(&PARTS);
+    fill_pages(&PAGES);
+    fill_tools(&TOOLS_CHUNK);
+    fill_panels(&INSIDE);
+    fill_actions(&ACTIONS);
+    home::HOME_SLOT.fill(&HOME);
+    fill_class(&CLASS);
+    fill_workshop(&WORKSHOP);
+    fill_designer(&DESIGNER);
+    PRACTICE_SLOT.fill(&PRACTICE);
+    READING_SLOT.fill(&READING);
+    fill_story(&STORY);
+    CHALLENGES_SLOT.fill(&CHALLENGES);
+    TOPICS_SLOT.fill(&TOPICS);
 }
 
 fn fill_lab(parts: &'static LabParts) -> &'static LabParts {
@@ -228,29 +213,4 @@ fn fill_designer(parts: &'static DesignerParts) {
 fn fill_story(parts: &'static StoryParts) {
     STORY_SLOT.fill(parts);
     ADDING_SLOT.fill(&parts.adding);
-}
-
-/// The lab, if loaded.
-pub fn lab() -> Option<&'static LabParts> {
-    lab::LAB_SLOT.get()
-}
-
-/// The pages other than lessons, if loaded.
-pub fn pages() -> Option<&'static Pages> {
-    pages::PAGES_SLOT.get()
-}
-
-/// The menus and dialogs, if loaded.
-pub fn tools() -> Option<&'static Tools> {
-    Some(TOOLS_SLOT.get()?.tools)
-}
-
-/// The inspector and the story tabs, if loaded.
-pub fn panels() -> Option<&'static Panels> {
-    Some(INSIDE_SLOT.get()?.panels)
-}
-
-/// The home page, if loaded.
-pub fn home() -> Option<&'static Home> {
-    home::HOME_SLOT.get()
 }

@@ -39,14 +39,11 @@ mod outlooks;
 mod partitions;
 mod playground;
 mod poor_links;
-mod positional_macros;
 mod predictions_on_faults;
 mod predictions_on_replicas;
 mod prose;
 mod published;
 mod reasons;
-#[rustfmt::skip]
-mod released;
 mod released_playgrounds;
 mod released_scorecards;
 mod replay;

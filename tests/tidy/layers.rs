@@ -65,21 +65,9 @@ const IN_UI: [&str; 10] =
     ["model", "browser", "widgets", "site", "stage", "lab", "inspector", "column", "lesson_page", "pages"];
 /// The loose files of `ui`. They stand above all folders, and may name each other.
 const UI_TOP: [&str; 3] = ["app", "startup", "wiring"];
-/// The folder of released paths. It may import anything, and nothing may import it.
-const UI_COMPAT: &str = "src/ui/compat/";
 const UI: &str = "src/ui/";
-/// The files that name a later layer, each for the sake of a released item.
-const UPWARD: [(&str, &str); 3] = [
-    // `Chunk::fetch` works without `ui::start`.
-    ("src/ui/browser/chunks.rs", "wiring"),
-    // `ui::lab::pages`.
-    ("src/ui/lab/mod.rs", "pages"),
-    // `ui::lesson_page::Ask`.
-    ("src/ui/lesson_page/mod.rs", "compat"),
-];
-
 /// The folders and top files of the crate `homework`. Each may name the earlier ones.
-const IN_HOMEWORK: [&str; 18] = [
+const IN_HOMEWORK: [&str; 17] = [
     "syntax",
     "progress",
     "query",
@@ -97,7 +85,6 @@ const IN_HOMEWORK: [&str; 18] = [
     "marks",
     "gradebook",
     "syllabus",
-    "compat",
 ];
 const HOMEWORK: &str = "crates/homework/src/";
 
@@ -105,7 +92,6 @@ const UNLISTED: &str = "each folder and top file of session, ui and homework has
     UI_TOP or IN_HOMEWORK, or its arrows would go unchecked";
 const REEXPORT: &str = "within session, ui and homework an item is imported from the folder that defines it: \
     the re-exports of their mod.rs or lib.rs would hide a cycle";
-const UNUSED: &str = "this file no longer names that layer: remove it from UPWARD";
 const ARROW: &str = "arrows between folders point down only, so that each can be read, built and \
     tested without what stands above it";
 const PLAIN: &str = "scene is plain data for drawing: it may name sim's plain types, not worlds \
@@ -180,20 +166,11 @@ fn session_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
 }
 
 fn ui_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
-    if source.path.starts_with(UI_COMPAT) {
-        return Vec::new();
-    }
     let may_name = |name: &str| match IN_UI.iter().position(|known| *known == name) {
         Some(index) => Some(IN_UI[..index].to_vec()),
         None => UI_TOP.contains(&name).then(|| [&IN_UI[..], &UI_TOP].concat()),
     };
-    let mut found = breaches_within(source, UI, may_name);
-    for (_, layer) in UPWARD.iter().filter(|(path, _)| *path == source.path) {
-        let before = found.len();
-        found.retain(|(_, name, _)| name != layer);
-        found.extend((found.len() == before).then_some((0, *layer, UNUSED)));
-    }
-    found
+    breaches_within(source, UI, may_name)
 }
 
 fn homework_breaches<'a>(source: &'a Source) -> Vec<Found<'a>> {
@@ -388,8 +365,6 @@ mod tests {
         check("stage/a.rs", old, &[(1, "store", REEXPORT)]);
         check("loose.rs", "", &[(1, "loose", UNLISTED)]);
         check("model/a.rs", "use yew::A;", &[(1, "yew", BROWSER)]);
-        check("lab/mod.rs", "use crate::ui::pages::A;", &[]);
-        check("lab/mod.rs", "", &[(1, "pages", UNUSED)]);
     }
 
     #[test]

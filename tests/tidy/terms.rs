@@ -39,10 +39,7 @@ const KEPT: [&str; 4] = [
 
 /// Released text never changes, and a lesson's `index.txt` lists synonyms so that a search finds them.
 fn is_exempt(path: &str) -> bool {
-    path.contains("/released/")
-        || path.starts_with("crates/engine/src/compat/")
-        || path.ends_with("/index.txt")
-        || path == "tests/tidy/terms.rs"
+    path.contains("/released/") || path.ends_with("/index.txt") || path == "tests/tidy/terms.rs"
 }
 
 /// The wrong terms in all files, which are given as (path, text).
@@ -120,7 +117,7 @@ mod tests {
                 for path in ["lessons/a/zh-CN.md", "docs/zh-CN/a.md", "src/a.rs", "static/a.js"] {
                     assert_eq!(rules(&[(path, &text)]), [(2, SYNONYM)], "{path}: {synonym}");
                 }
-                for path in ["tests/released/a/zh-CN.md", "crates/engine/src/compat/a.rs", "lessons/a/index.txt"] {
+                for path in ["tests/released/a/zh-CN.md", "lessons/a/index.txt"] {
                     assert_eq!(rules(&[(path, &text)]), [], "{path}: {synonym}");
                 }
             }

@@ -12,15 +12,15 @@ use netsplit::session::{Params, TaskView};
 use netsplit::sim::ENGINE_VERSION;
 use netsplit::strings::LabStrings;
 use netsplit::ui::app::App;
-use netsplit::ui::lesson_page::Command;
+use netsplit::ui::browser::prose::Prose;
+use netsplit::ui::browser::site_url;
+use netsplit::ui::browser::storage;
+use netsplit::ui::column::StoryColumn;
+use netsplit::ui::column::setup::Specs;
+use netsplit::ui::model::command::Command;
+use netsplit::ui::model::route::Page;
 use netsplit::ui::pages::PageLoader;
-use netsplit::ui::panels::prose::Prose;
-use netsplit::ui::panels::setup::Specs;
-use netsplit::ui::panels::story_column::StoryColumn;
-use netsplit::ui::panels::tasks::{keep_solved, solved_before};
-use netsplit::ui::place;
-use netsplit::ui::route::Page;
-use netsplit::ui::store;
+use netsplit::ui::site::progress::{keep_solved, solved_before};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -53,15 +53,15 @@ impl Drop for FullStorage {
 #[wasm_bindgen_test]
 fn what_storage_refuses_lasts_as_long_as_the_page() {
     reset_settings();
-    assert!(store::set("try", "kept"));
+    assert!(storage::set("try", "kept"));
     {
         let _full_storage = FullStorage::new();
-        assert!(!store::set("try", "held"));
-        assert_eq!(store::get("try").as_deref(), Some("held"));
-        assert_eq!(store::get("never"), None);
+        assert!(!storage::set("try", "held"));
+        assert_eq!(storage::get("try").as_deref(), Some("held"));
+        assert_eq!(storage::get("never"), None);
     }
-    assert!(store::set("try", "kept again"));
-    assert_eq!(store::get("try").as_deref(), Some("kept again"));
+    assert!(storage::set("try", "kept again"));
+    assert_eq!(storage::get("try").as_deref(), Some("kept again"));
 }
 
 fn task(id: &'static str, solved: Option<u32>) -> TaskView {
@@ -82,12 +82,12 @@ fn a_solved_task_is_kept_with_its_run_and_an_older_one_gets_one() {
     let none = Callback::from(|()| None);
     let tasks = [task("two-terms", Some(9)), task("two-leaders", None)];
     assert_eq!(keep_solved("raft", &tasks, &run), (vec!["two-terms"], true));
-    let kept = store::get("solved.raft").unwrap_or_default();
+    let kept = storage::get("solved.raft").unwrap_or_default();
     assert_eq!(kept, format!("lost-entry two-terms={abc}"));
     // Solved once more: nothing is new, but now there is a run.
     let again = [task("lost-entry", Some(4))];
     assert_eq!(keep_solved("raft", &again, &none), (vec![], true));
-    assert_eq!(store::get("solved.raft"), Some(kept));
+    assert_eq!(storage::get("solved.raft"), Some(kept));
     assert_eq!(keep_solved("raft", &again, &run), (vec![], true));
     let both = read_kept(&format!("lost-entry={abc} two-terms={abc}"));
     assert_eq!(solved_before("raft"), both);
@@ -118,7 +118,7 @@ async fn a_reader_whose_browser_keeps_nothing_is_told_once() {
     let (kept, _full_storage) = (acts.clone(), FullStorage::new());
     let on = Callback::from(move |act: Command| kept.borrow_mut().push(act));
     let props = |solved: &[&'static str]| {
-        yew::props!(netsplit::ui::panels::story_column::Props {
+        yew::props!(netsplit::ui::column::Props {
             lesson: "raft",
             title: "Raft",
             story: Rc::from([]),
@@ -189,18 +189,18 @@ async fn one_task_and_all_that_is_solved_are_handed_in_by_the_same_dialog() {
         assert!(tasks.all("dialog textarea").is_empty());
         type_into(&tasks.one("dialog [data-role=name]"), "Lovelace, Ada").await;
         let copied = copied_by_hand(&tasks, "dialog .copy > button").await;
-        assert_eq!(copied, format!("\"Lovelace, Ada\",raft/two-terms,{}{}", place::site(), href(&open)));
+        assert_eq!(copied, format!("\"Lovelace, Ada\",raft/two-terms,{}{}", site_url::site(), href(&open)));
         tasks.click("dialog [data-close]").await;
         wait_ms(20).await;
         assert!(tasks.all("dialog").is_empty());
     }
-    assert_eq!(store::get("name").as_deref(), Some("Lovelace, Ada"));
+    assert_eq!(storage::get("name").as_deref(), Some("Lovelace, Ada"));
 }
 
 #[wasm_bindgen_test]
 async fn a_solved_task_is_handed_in_from_its_lesson() {
     reset_site();
-    store::set("name", "Ada");
+    storage::set("name", "Ada");
     let run = link("raft");
     set_stored("solved.raft", &format!("two-terms={run}"));
     hash("#/lesson/raft?task=two-terms");
@@ -272,13 +272,13 @@ async fn a_passed_assignment_is_handed_in_forgotten_and_imported() {
     let plain = [b"\x08workshop\0\x07\0\0\0\0\0", &b"0000pass"[..]].concat();
     let run = netsplit::session::seal_link(&plain);
     set_stored("workshop.passed.election", &run);
-    store::set("name", "Ada");
+    storage::set("name", "Ada");
     let tasks = page(Page::Tasks, "py=election,raft&l=&v=1").await;
     assert_eq!(tasks.all(".task").len(), 2);
     tasks.click("[data-role=hand-in-all]").await;
     assert_eq!(
         copied_by_hand(&tasks, "dialog .copy > button").await,
-        format!("Ada,workshop/election,{}#/lesson/workshop?run={run}", place::site())
+        format!("Ada,workshop/election,{}#/lesson/workshop?run={run}", site_url::site())
     );
     tasks.click("dialog [data-close]").await;
     tasks.click("[data-role=forget]").await;
@@ -288,7 +288,7 @@ async fn a_passed_assignment_is_handed_in_forgotten_and_imported() {
     let homework = Homework { name: String::new(), lessons: vec![("workshop".to_owned(), solved)] };
     import(&tasks, &file::write(&homework)).await;
     assert_eq!(tasks.all(".task--solved[data-assignment=election]").len(), 1);
-    assert_eq!(store::get("workshop.passed.election"), Some(run));
+    assert_eq!(storage::get("workshop.passed.election"), Some(run));
     // All tests share one storage.
     set_stored("workshop.passed.election", "");
 }
@@ -376,7 +376,7 @@ async fn forgetting_asks_first() {
     tasks.click("[data-role=forget-all]").await;
     assert_eq!(tasks.text("[data-role=said]"), lab.forgotten);
     assert!(solved_before("retry").is_empty() && tasks.all(".task--solved").is_empty());
-    assert_eq!(store::get("name").unwrap_or_default(), "");
+    assert_eq!(storage::get("name").unwrap_or_default(), "");
 }
 
 #[wasm_bindgen_test]
@@ -389,7 +389,7 @@ async fn forgetting_leaves_the_next_student_only_the_settings() {
     }
     {
         let _full_storage = FullStorage::new();
-        assert!(!store::set("workshop.draft.election", "held by the page"));
+        assert!(!storage::set("workshop.draft.election", "held by the page"));
     }
     let session_storage =
         web_sys::window().and_then(|window| window.session_storage().ok().flatten()).expect("storage");
@@ -398,11 +398,11 @@ async fn forgetting_leaves_the_next_student_only_the_settings() {
     tasks.click("[data-role=forget]").await;
     tasks.click("[data-role=forget-all]").await;
     for key in work.into_iter().chain(["workshop.draft.election"]) {
-        assert_eq!(store::get(key), None, "{key}");
+        assert_eq!(storage::get(key), None, "{key}");
     }
-    assert!(netsplit::ui::moment::kept("1").is_none(), "Back would bring the run");
+    assert!(netsplit::ui::browser::resume::kept("1").is_none(), "Back would bring the run");
     for key in ["keys", "lang", "theme", "package.a.raft/b.s1"] {
-        assert!(store::get(key).is_some(), "{key}");
+        assert!(storage::get(key).is_some(), "{key}");
     }
 }
 

@@ -1,5 +1,4 @@
 //! The inspector's client history, code, space-time diagram and waterfall, mounted in a browser.
-#![allow(deprecated, reason = "panels that were released as functions are tested through their adapters")]
 
 use crate::common::drawn::{Drawn, drawn};
 use crate::common::{EN, Mounted, click, press, reset_settings};
@@ -10,14 +9,14 @@ use netsplit::session::{
 };
 use netsplit::sim::{MessageId, Micros, NodeId, RecordId};
 use netsplit::strings::DiagramStrings;
-use netsplit::ui::act::{Act, EventQuery};
-use netsplit::ui::lesson_page::Command;
-use netsplit::ui::panels::code::CodePanel;
-use netsplit::ui::panels::history::history;
-use netsplit::ui::panels::inspector::{Inspector, Queries};
-use netsplit::ui::panels::spacetime::SpaceTimePanel;
-use netsplit::ui::panels::waterfall::WaterfallPanel;
-use netsplit::ui::texts;
+use netsplit::ui::browser::texts;
+use netsplit::ui::inspector::code::CodePanel;
+use netsplit::ui::inspector::history::history;
+use netsplit::ui::inspector::spacetime::SpaceTimePanel;
+use netsplit::ui::inspector::waterfall::WaterfallPanel;
+use netsplit::ui::inspector::{Inspector, Queries};
+use netsplit::ui::model::command::Command;
+use netsplit::ui::model::queries::EventQuery;
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -81,7 +80,7 @@ async fn every_tab_opens_by_the_arrow_keys() {
         ended: None,
         outcome: Outcome::Pending,
     };
-    let props = yew::props!(netsplit::ui::panels::inspector::Props {
+    let props = yew::props!(netsplit::ui::inspector::Props {
         lesson: "raft",
         revision: 0,
         step: 0,
@@ -152,7 +151,7 @@ async fn the_history_has_a_bar_and_a_row_for_each_request() {
     assert!(text(1).contains(DiagramStrings::EN.outcome_unknown));
     assert!(text(2).contains("C1") && text(2).contains("written"));
     panel.click("tbody tr:last-child button").await;
-    let expect = [Act::Why(RecordId(9)), Act::Why(RecordId(10)), Act::Seek(5)];
+    let expect = [Command::ShowCauses(RecordId(9)), Command::ShowCauses(RecordId(10)), Command::SeekStep(5)];
     assert_eq!(*acts.borrow(), expect);
     let nobody = || history(Lang::En, &(Vec::new(), Vec::new()), Micros::ZERO, &Callback::noop());
     let none = Mounted::<Drawn>::with(drawn(nobody)).await;
@@ -173,7 +172,7 @@ async fn the_code_has_the_handler_of_the_step_lit() {
     assert!(texts::remember_code("shown", &(html + "\u{1f}")).is_some());
     let props = |function: Option<&'static str>| {
         let event = row(7, "S1: election timeout runs out", EventKind::Timer);
-        yew::props!(netsplit::ui::panels::code::Props {
+        yew::props!(netsplit::ui::inspector::code::Props {
             lesson: "shown",
             handler: function.map(|function| HandlerView { function, event }),
         })
@@ -230,7 +229,7 @@ async fn a_cut_is_moved_by_keys_and_says_at_once_whether_it_is_consistent() {
         let last = query.before.map_or(0, |id| id.0 - 1);
         vec![row(last, &format!("event {last}"), EventKind::Message)]
     };
-    let props = yew::props!(netsplit::ui::panels::spacetime::Props {
+    let props = yew::props!(netsplit::ui::inspector::spacetime::Props {
         revision: 0,
         now: Micros::from_ms(100),
         query: Callback::from(|_| two_messages()),
@@ -292,7 +291,7 @@ async fn the_waterfall_has_a_row_for_each_span_that_keys_reach() {
     let (on, acts) = recorder();
     let spans = vec![span(0, None, 100, None), span(1, None, 150, Some(900)), span(2, Some(0), 200, Some(700))];
     let props = |spans: Vec<Span>| {
-        yew::props!(netsplit::ui::panels::waterfall::Props {
+        yew::props!(netsplit::ui::inspector::waterfall::Props {
             revision: 0,
             now: Micros::from_s(1),
             query: Callback::from(move |_| spans.clone()),
@@ -334,7 +333,7 @@ async fn a_message_that_takes_minutes_is_drawn_no_longer_than_the_diagram_needs(
     slow.arrows[0].sent_at = Micros::ZERO;
     slow.arrows[0].end_at = Micros::from_s(3_600);
     slow.arrows[0].ended = None;
-    let props = yew::props!(netsplit::ui::panels::spacetime::Props {
+    let props = yew::props!(netsplit::ui::inspector::spacetime::Props {
         revision: 0,
         now: Micros::from_s(1_800),
         query: Callback::from(move |_| slow.clone()),

@@ -11,8 +11,6 @@ mod mounted;
 mod pages;
 mod panels;
 mod recorded;
-#[rustfmt::skip]
-mod released;
 #[path = "../it/replay/mod.rs"]
 mod replay;
 mod shell;

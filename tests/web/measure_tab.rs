@@ -11,7 +11,7 @@ use netsplit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
 use netsplit::session::measurement::Measurement;
 use netsplit::session::{Param, ParamKind, span, span_ends};
 use netsplit::strings::LabStrings;
-use netsplit::ui::panels::measure::{Bench, Experiments, MeasurePanel, Props};
+use netsplit::ui::lab::measure_panel::{Bench, Experiments, MeasurePanel, Props};
 use std::time::Duration;
 use wasm_bindgen_test::wasm_bindgen_test;
 

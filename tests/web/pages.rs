@@ -5,16 +5,16 @@ use crate::common::drawn::{Drawn, drawn};
 use crate::common::forms::{fire, type_into};
 use crate::common::selects::choose;
 use crate::common::{EN, Mounted, click, document, press, set_stored};
+use netsplit::homework::course::{Chosen, Course};
 use netsplit::i18n::{Lang, Text, fill};
 use netsplit::lessons;
 use netsplit::session::{Choice, Params, PropertyView, asked_rule};
 use netsplit::strings::LabStrings;
 use netsplit::ui::app::App;
-use netsplit::ui::course::{Chosen, Course};
+use netsplit::ui::browser::prose::Prose;
+use netsplit::ui::browser::storage;
+use netsplit::ui::model::route::Page;
 use netsplit::ui::pages::{Breaks, Case, PageLoader, case};
-use netsplit::ui::panels::prose::Prose;
-use netsplit::ui::route::Page;
-use netsplit::ui::store;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::wasm_bindgen_test;
 use web_sys::{Element, HtmlInputElement, HtmlTextAreaElement};
@@ -166,13 +166,13 @@ async fn a_damaged_course_says_what_to_do() {
 #[wasm_bindgen_test]
 async fn the_course_that_was_opened_last_is_found_again() {
     reset_site();
-    store::set("course", "");
+    storage::set("course", "");
     hash("#/course");
     let app = Mounted::<App>::with(()).await;
     assert!(app.text("[data-page=course]").contains(LabStrings::EN.course_none));
     drop(app);
     page(Page::Course, "l=raft&title=Week%203&v=1").await;
-    assert_eq!(store::get("course").as_deref(), Some("l=raft&title=Week%203&v=1"));
+    assert_eq!(storage::get("course").as_deref(), Some("l=raft&title=Week%203&v=1"));
     hash("#/");
     let app = Mounted::<App>::with(()).await;
     hash("#/course");

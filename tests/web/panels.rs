@@ -1,5 +1,4 @@
 //! The panels of a lesson, mounted in a browser: the inspector's and the story's.
-#![allow(deprecated, reason = "panels that were released as functions are tested through their adapters")]
 
 use crate::common::drawn::{Drawn, drawn};
 use crate::common::forms::type_into;
@@ -14,19 +13,19 @@ use netsplit::session::{
     SpaceTimeArrow, StoryView, TaskView, ViewRow,
 };
 use netsplit::sim::{MessageId, Micros, NodeId, RecordId};
-use netsplit::ui::act::{Act, EventQuery, Window};
-use netsplit::ui::lesson_page::Command;
-use netsplit::ui::panels::checks::checks_panel;
-use netsplit::ui::panels::events::EventsPanel;
-use netsplit::ui::panels::inspector::{Inspector, Queries};
-use netsplit::ui::panels::predict::prediction_card;
-use netsplit::ui::panels::prose::Prose;
-use netsplit::ui::panels::setup::{SetupPanel, Specs};
-use netsplit::ui::panels::spacetime::SpaceTimePanel;
-use netsplit::ui::panels::state::StatePanel;
-use netsplit::ui::panels::story::{self, Showing, StoryPanel, Way};
-use netsplit::ui::panels::story_column::{StoryColumn, TASKS_TAB};
-use netsplit::ui::panels::variants::variants_panel;
+use netsplit::ui::browser::prose::Prose;
+use netsplit::ui::column::predict::prediction_card;
+use netsplit::ui::column::setup::{SetupPanel, Specs};
+use netsplit::ui::column::story::{self, Showing, StoryPanel, Way};
+use netsplit::ui::column::variants::variants_panel;
+use netsplit::ui::column::{StoryColumn, TASKS_TAB};
+use netsplit::ui::inspector::checks::checks_panel;
+use netsplit::ui::inspector::events::EventsPanel;
+use netsplit::ui::inspector::spacetime::SpaceTimePanel;
+use netsplit::ui::inspector::state::StatePanel;
+use netsplit::ui::inspector::{Inspector, Queries};
+use netsplit::ui::model::command::Command;
+use netsplit::ui::model::queries::{EventQuery, Window};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_test::wasm_bindgen_test;
@@ -109,8 +108,8 @@ async fn tabs_follow_the_arrow_keys_round_the_ends() {
     assert_eq!(selected(), "tab-state");
 }
 
-fn inspector(on: Callback<Command>, properties: Vec<PropertyView>) -> netsplit::ui::panels::inspector::Props {
-    yew::props!(netsplit::ui::panels::inspector::Props {
+fn inspector(on: Callback<Command>, properties: Vec<PropertyView>) -> netsplit::ui::inspector::Props {
+    yew::props!(netsplit::ui::inspector::Props {
         lesson: "raft",
         revision: 0,
         step: 0,
@@ -138,7 +137,7 @@ async fn what_a_lesson_measures_has_a_tab() {
     reset_settings();
     let (on, _) = recorder();
     // The site fetches a lesson's prose, but a test has no server to fetch it from.
-    netsplit::ui::texts::remember("raft", Lang::En, prose());
+    netsplit::ui::browser::texts::remember("raft", Lang::En, prose());
     let mounted = Mounted::<Inspector>::with(inspector(on, vec![])).await;
     mounted.click("#tab-measure").await;
     assert_eq!(mounted.all("[data-role=measure] option").len(), (raft().experiments)().len());
@@ -178,14 +177,14 @@ async fn checks_show_a_violation_and_seek_to_it() {
     assert_eq!(light("commit"), EN.more().check_pending);
     assert!(panel.text("[data-id=election-safety]").contains("S1 and S2 lead."));
     panel.click("[data-id=election-safety] button").await;
-    assert_eq!(*acts.borrow(), [Act::Seek(12)]);
+    assert_eq!(*acts.borrow(), [Command::SeekStep(12)]);
 }
 
 #[wasm_bindgen_test]
 async fn state_marks_what_changed_and_what_is_on_disk() {
     reset_settings();
     let props = |step, term| {
-        yew::props!(netsplit::ui::panels::state::Props {
+        yew::props!(netsplit::ui::inspector::state::Props {
             views: Rc::from([view("S1", term), view("S2", "1")]),
             step,
             down: vec![NodeId(1)],
@@ -214,7 +213,7 @@ async fn events_seek_ask_why_and_filter() {
             vec![row(7, "S1 times out", EventKind::Timer)]
         })
     };
-    let props = yew::props!(netsplit::ui::panels::events::Props {
+    let props = yew::props!(netsplit::ui::inspector::events::Props {
         revision: 0,
         nodes: Rc::from([(NodeId(0), "S1".to_owned()), (NodeId(1), "S2".to_owned())]),
         query,
@@ -245,7 +244,7 @@ async fn an_arrow_of_the_space_time_diagram_asks_why_and_the_window_can_be_widen
             space_time(window.until)
         })
     };
-    let props = yew::props!(netsplit::ui::panels::spacetime::Props {
+    let props = yew::props!(netsplit::ui::inspector::spacetime::Props {
         revision: 0,
         now: Micros::from_s(1),
         query,
@@ -389,7 +388,7 @@ async fn a_question_explains_itself_only_once_answered() {
     let mut card = Mounted::<Drawn>::with(props(None)).await;
     assert!(!card.text("section").contains(explanation));
     card.click(".predict__options li:nth-child(2) button").await;
-    assert_eq!(*acts.borrow(), [Act::Answer(1)]);
+    assert_eq!(*acts.borrow(), [Command::Answer(1)]);
     let answer = Answer { chosen: 1, right: 0 };
     card.update(props(Some(answer))).await;
     assert!(card.text("section").contains(explanation));
@@ -402,7 +401,7 @@ async fn a_question_explains_itself_only_once_answered() {
     assert_eq!(card.text(".option--right"), "no");
     assert_eq!(card.text(".option--wrong"), "yes");
     click(&card.named(EN.actions().predict_go_on)).await;
-    assert_eq!(acts.borrow().last(), Some(&Act::PassQuestion));
+    assert_eq!(acts.borrow().last(), Some(&Command::DismissQuestion));
 
     let of_luck = |answer| {
         let prediction =
@@ -423,7 +422,7 @@ async fn a_solved_task_stays_solved_in_the_next_run() {
     set_stored("solved.raft", "");
     let (on, acts) = recorder();
     let props = |solved| {
-        yew::props!(netsplit::ui::panels::story_column::Props {
+        yew::props!(netsplit::ui::column::Props {
             lesson: "raft",
             title: "Raft",
             story: Rc::from([]),
@@ -456,7 +455,7 @@ async fn a_variant_begins_a_run_of_its_own() {
     reset_settings();
     let (on, acts) = recorder();
     let params = Params::defaults(raft().params);
-    let shown = netsplit::ui::panels::variants::Props {
+    let shown = netsplit::ui::column::variants::Props {
         lesson: "raft",
         prose: prose(),
         specs: Specs(raft().params),
@@ -473,7 +472,7 @@ async fn a_variant_begins_a_run_of_its_own() {
     let value = spec.and_then(|spec| spec.parse("vote-not-persisted"));
     let params = params.with(raft().params, "variant", value.expect("a variant"));
     let params = params.expect("a value of it");
-    assert_eq!(*acts.borrow(), [Act::Restart { params, seed: 5 }]);
+    assert_eq!(*acts.borrow(), [Command::RestartWith { params, seed: 5 }]);
 }
 
 #[wasm_bindgen_test]
@@ -481,7 +480,7 @@ async fn the_set_up_refuses_what_is_no_number_and_restarts_with_the_rest() {
     reset_settings();
     let (on, acts) = recorder();
     let params = Params::defaults(raft().params);
-    let props = yew::props!(netsplit::ui::panels::setup::Props {
+    let props = yew::props!(netsplit::ui::column::setup::Props {
         lesson: "raft",
         specs: Specs(raft().params),
         params: params.clone(),
@@ -509,7 +508,7 @@ async fn a_choice_has_what_means_something_in_the_run() {
     let voting = lessons::find("voting").expect("the lesson is there");
     let (on, acts) = recorder();
     let params = Params::defaults(voting.params);
-    let props = yew::props!(netsplit::ui::panels::setup::Props {
+    let props = yew::props!(netsplit::ui::column::setup::Props {
         lesson: "voting",
         specs: Specs(voting.params),
         params: params.clone(),

@@ -8,10 +8,10 @@ use netsplit::session::LinkError;
 use netsplit::sim::Micros;
 use netsplit::strings::{HomeStrings, Strings};
 use netsplit::ui::app::App;
-use netsplit::ui::code::code_dialog;
-use netsplit::ui::live::{Live, PAUSE_MS};
-use netsplit::ui::notices::{Notice, Tone, notices};
-use netsplit::ui::share::{Shared, share_dialog};
+use netsplit::ui::site::qr_code::code_dialog;
+use netsplit::ui::site::share::{Shared, share_dialog};
+use netsplit::ui::widgets::live_region::{Live, PAUSE_MS};
+use netsplit::ui::widgets::notices::{Notice, Tone, notices};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use std::time::Duration;
@@ -230,7 +230,7 @@ async fn the_live_region_says_only_the_latest_of_a_burst() {
     let region = document().create_element("div").unwrap();
     region.set_id("announcer");
     document().body().unwrap().append_child(&region).unwrap();
-    let props = |text: &'static str| yew::props!(netsplit::ui::live::Props { text, waits: true });
+    let props = |text: &'static str| yew::props!(netsplit::ui::widgets::live_region::Props { text, waits: true });
     let mut live = Mounted::<Live>::with(props("one")).await;
     for text in ["two", "three", "four"] {
         live.update(props(text)).await;

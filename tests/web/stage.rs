@@ -8,8 +8,8 @@ use netsplit::lessons;
 use netsplit::scene::Vital;
 use netsplit::session::Params;
 use netsplit::sim::{Input, LinkChange, LinkTo, Micros, NodeFault, NodeId, Target};
-use netsplit::ui::lesson_page::RunCell;
-use netsplit::ui::route::LessonRoute;
+use netsplit::ui::model::route::LessonRoute;
+use netsplit::ui::model::run::RunCell;
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::time::Duration;
@@ -99,7 +99,7 @@ async fn the_usual_acts_are_icons_and_each_has_its_cure() {
 async fn the_keyboard_alone_opens_moves_leaves_and_chooses() {
     let page = mount(raft()).await;
     let node = page.find("[data-pick=node-2]");
-    netsplit::ui::stage::focus(&node);
+    netsplit::ui::browser::focus::focus(&node);
     press(&node, "Enter").await;
     let menu = page.find(".menu");
     let first = focused();

@@ -52,7 +52,6 @@
 
 mod check;
 pub mod checks;
-mod compat;
 pub mod explore;
 pub mod i18n;
 #[doc(hidden)]

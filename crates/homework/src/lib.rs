@@ -2,7 +2,7 @@
 //! graded and marked. The page and the command line share it.
 //!
 //! Homework flows one way, and each folder imports only earlier ones. The small files stand below them all, but for
-//! `syllabus` and `compat`, which stand above. `tests/tidy/layers.rs` holds the order.
+//! `syllabus`, which stands above. `tests/tidy/layers.rs` holds the order.
 //!
 //! | Folder | Job |
 //! |---|---|
@@ -18,7 +18,6 @@
 
 #[doc(hidden)]
 pub mod briefs;
-mod compat;
 pub mod course;
 #[doc(hidden)]
 pub mod earlier;
@@ -38,11 +37,8 @@ pub mod seat;
 pub mod syllabus;
 mod syntax;
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use compat::{read, warning};
 pub use hand_in::Row;
 pub use progress::{Solved, known, merge, read_kept, write_kept};
-pub use replay::grade::{COLUMNS, Grade, grade};
+pub use replay::grade::{COLUMNS, Grade};
 pub use replay::{check, code};
 pub use syntax::{csv, is_name, submission};

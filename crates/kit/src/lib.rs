@@ -12,14 +12,11 @@
 #[doc(hidden)]
 pub mod board;
 pub mod chunk;
-mod compat;
 pub mod entry;
 mod parts;
 pub mod register;
 pub mod scene;
 pub mod session;
 
-#[doc(hidden)]
-pub use compat::{positional::question, renamed::*};
 pub use engine;
 pub use parts::*;

@@ -1,13 +1,12 @@
 //! Formats and parses the commands and replies of a key-value register (put, get, compare-and-swap), for all lessons
 //! that use one.
 
-use crate::scene::{Glance, Shape};
 use crate::session::ViewRow;
-use crate::{blank, disk_row, joined, memory_row, timer_arc};
+use crate::{disk_row, joined, memory_row};
 use engine::i18n::{Lang, say};
 use engine::protocols::client::{Client, ClientNote};
 use engine::protocols::register::{Command, Key, Reply, Value};
-use engine::sim::{NodeId, Protocol, Slot};
+use engine::sim::NodeId;
 
 /// A command in short notation: `x=1`, `x?` or `x:1→2`.
 pub fn command(command: Command) -> String {
@@ -103,16 +102,6 @@ pub fn duplicate(sequence: u64, client: &str, lang: Lang) -> String {
         "request {sequence} of {client} was already applied, so it is not applied again",
         "{client} 的请求 {sequence} 已应用过，不再重复"
     )
-}
-
-/// A client's summary on the stage: its pending request and its retry timer.
-pub fn client_glance<P: Protocol>(slot: &Slot<P>, client: Option<&Client>, retry: &P::Timer) -> Glance {
-    let waiting = client.and_then(|client| client.waiting);
-    Glance {
-        badge: waiting.map_or_else(String::new, |waiting| command(waiting.command)),
-        arc: timer_arc(slot, retry),
-        ..blank(Shape::Square)
-    }
 }
 
 /// A client's rows in the State tab: the number of its last request and, while it is running, its current activity.

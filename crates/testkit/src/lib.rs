@@ -2,8 +2,6 @@
 //! lesson's own.
 
 #[cfg(not(target_arch = "wasm32"))]
-mod compat;
-#[cfg(not(target_arch = "wasm32"))]
 mod interpreter;
 mod lack;
 mod plans;

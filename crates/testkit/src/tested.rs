@@ -3,7 +3,6 @@
 use crate::Lack;
 use core::ops::Deref;
 use kit::entry::Entry;
-use std::io::Write;
 use std::path::Path;
 
 /// Where a lesson's files are.
@@ -18,8 +17,7 @@ enum Files {
 pub struct Tested {
     entry: &'static Entry,
     files: Files,
-    /// `None` if it declares nothing, as the lessons of release 0.1.1 do.
-    lacks: Option<&'static [(Lack, &'static str)]>,
+    lacks: &'static [(Lack, &'static str)],
     pub(crate) measured: std::sync::OnceLock<Vec<(String, bool)>>,
     #[cfg(not(target_arch = "wasm32"))]
     stored: std::sync::OnceLock<Vec<kit::entry::StoredCheck>>,
@@ -42,7 +40,7 @@ impl Tested {
         Self {
             entry,
             files,
-            lacks: None,
+            lacks: &[],
             measured: std::sync::OnceLock::new(),
             #[cfg(not(target_arch = "wasm32"))]
             stored: std::sync::OnceLock::new(),
@@ -53,7 +51,7 @@ impl Tested {
 
     /// The same lesson, which does without these, each for a reason.
     pub const fn lacking(mut self, lacks: &'static [(Lack, &'static str)]) -> Self {
-        self.lacks = Some(lacks);
+        self.lacks = lacks;
         self
     }
 
@@ -61,17 +59,7 @@ impl Tested {
     #[track_caller]
     pub fn assert_has(&self, what: Lack, has: bool) {
         let id = self.about.id;
-        let Some(lacks) = self.lacks else {
-            if !has {
-                // Past the test runner, which hides what a passing test prints.
-                let _ = writeln!(
-                    std::io::stderr(),
-                    "{id} has no {what:?}, so a test checks nothing: see `lacks` in `lesson_tests!`"
-                );
-            }
-            return;
-        };
-        match lacks.iter().find(|(lack, _)| *lack == what) {
+        match self.lacks.iter().find(|(lack, _)| *lack == what) {
             Some((_, why)) => assert!(!has, "{id} has {what:?}: remove `{what:?}: {why:?}`"),
             None => assert!(
                 has,
@@ -96,11 +84,8 @@ impl Tested {
     }
 
     pub(crate) fn path(&self, file: &str) -> std::path::PathBuf {
-        #[cfg(not(target_arch = "wasm32"))]
-        if let Some(path) = netsplit_press::find_file(self.folder(), file) {
-            return path;
-        }
-        self.folder().join(file)
+        let mut paths = ["recorded", "released"].into_iter().map(|subfolder| self.folder().join(subfolder).join(file));
+        paths.find(|path| path.exists()).unwrap_or_else(|| self.folder().join(file))
     }
 
     /// A file of its folder, or of `recorded/` or `released/` in it.

@@ -10,9 +10,9 @@ use crate::chunk::Missing;
 use crate::lessons::{self, Entry, Opening};
 use crate::session::{fetch_links, has_links};
 use crate::strings::Strings;
-use crate::ui::wiring;
 use js_sys::{Array, Promise, Reflect};
 use std::cell::RefCell;
+use std::pin::Pin;
 use std::sync::OnceLock;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
@@ -77,14 +77,22 @@ impl<T> Slot<T> {
 
     /// The export, if its chunk has loaded.
     pub fn get(&self) -> Option<&'static T> {
-        #[cfg(not(feature = "split"))]
-        wiring::fill_all();
         self.0.get().copied()
     }
 
     pub fn fill(&self, export: &'static T) {
         self.0.get_or_init(|| export);
     }
+}
+
+/// Fetches a chunk that is no lesson's, and fills its slots.
+type Loader = fn(Chunk) -> Pin<Box<dyn Future<Output = Result<(), Missing>>>>;
+
+static LOADER: OnceLock<Loader> = OnceLock::new();
+
+/// Only `wiring` knows the chunks' contents, and it stands above this layer.
+pub fn set_loader(loader: Loader) {
+    LOADER.get_or_init(|| loader);
 }
 
 /// The chunks that have been loaded.
@@ -104,7 +112,6 @@ impl Loaded {
         {
             loaded.openings.replace(lessons::all().iter().map(|entry| entry.opening).collect());
             loaded.entries.replace(lessons::all().iter().collect());
-            loaded.others.replace(wiring::CHUNKS.into());
         }
         loaded
     }
@@ -167,6 +174,7 @@ impl Chunk {
             Self::Links => has_links(),
             Self::Lesson(id) if self != WORKSHOP_CHUNK => opening(id).is_some(),
             Self::Whole(id) if !self.is_named_page() => entry(id).is_some(),
+            _ if !cfg!(feature = "split") => true,
             _ => LOADED.with(|loaded| loaded.others.borrow().contains(&self)),
         }
     }
@@ -193,7 +201,7 @@ impl Chunk {
                 });
             }
             _ => {
-                wiring::load(self).await?;
+                LOADER.get().ok_or(Missing)?(self).await?;
                 LOADED.with(|loaded| loaded.others.borrow_mut().push(self));
             }
         }

@@ -1,23 +1,23 @@
 //! What the page takes from the browser: files, storage, frames, focus and keys.
 
-pub mod animation;
+pub(super) mod animation;
 pub(super) mod announcer;
-pub mod awake;
-pub mod chunks;
-pub mod classroom_url;
-pub mod clipboard;
-pub mod deferred;
+pub(super) mod awake;
+pub(super) mod chunks;
+pub(super) mod classroom_url;
+pub(super) mod clipboard;
+pub(super) mod deferred;
 pub(super) mod documents;
-pub mod download;
-pub mod enrolment;
+pub(super) mod download;
+pub(super) mod enrolment;
 pub mod focus;
-pub mod keyboard;
+pub(super) mod keyboard;
 pub mod prose;
-pub mod python;
+pub(super) mod python;
 pub mod resume;
-pub mod settings;
-pub mod sheet;
+pub(super) mod settings;
+pub(super) mod sheet;
 pub mod site_url;
-pub mod size;
+pub(super) mod size;
 pub mod storage;
 pub mod texts;

@@ -143,11 +143,6 @@ impl Keeper {
         Some(Self { saver, _listeners: listeners })
     }
 
-    /// Records whether the reader has made the run their own.
-    pub fn set_own(&self, own: bool) {
-        self.set_owner(if own { SavedOwner::Story } else { SavedOwner::Shared });
-    }
-
     pub(in crate::ui) fn set_owner(&self, owner: SavedOwner) {
         self.saver.owner.set(owner);
     }

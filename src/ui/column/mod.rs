@@ -7,17 +7,17 @@
 pub(in crate::ui) mod account;
 pub(super) mod conditions;
 pub(super) mod practice;
-pub(super) mod predict;
+pub mod predict;
 mod question;
 pub(super) mod reading;
-pub(super) mod setup;
-pub(super) mod story;
+pub mod setup;
+pub mod story;
 mod story_end;
 mod tab_address;
 pub(super) mod tabs;
 pub(super) mod tasks;
 pub(super) mod tracks;
-pub(super) mod variants;
+pub mod variants;
 
 use crate::homework::course::Part;
 use crate::i18n::{Lang, Text, fill};

@@ -1,15 +1,15 @@
 //! The inspector, which shows the run's internals. Part of the panels chunk.
 
 pub(super) mod chart;
-pub(super) mod checks;
-pub(super) mod code;
-pub(super) mod events;
-pub(super) mod history;
+pub mod checks;
+pub mod code;
+pub mod events;
+pub mod history;
 pub(super) mod logs;
-pub(super) mod spacetime;
-pub(super) mod state;
+pub mod spacetime;
+pub mod state;
 mod tabs;
-pub(super) mod waterfall;
+pub mod waterfall;
 pub(super) mod why;
 mod wide;
 mod zoom;

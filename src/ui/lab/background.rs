@@ -6,7 +6,6 @@
 use super::thread::{Part, Thread, Word};
 use super::worker_pool;
 use crate::explore::Budgets;
-use crate::homework::{Grade, Row};
 use crate::i18n::{Lang, Text};
 use crate::session::{HuntProgress, HuntReport, Linearity, Params, Unjudged};
 use crate::sim::DiskFault;
@@ -24,8 +23,6 @@ pub enum Task {
     /// Checks whether a run's history is linearizable: the lesson, the run as the value of `run=`, the number of
     /// configurations to explore per key, and the language tag for the result.
     Linear(String, String, u64, String),
-    /// The students' submissions, and the language tag for the results.
-    Grade(Vec<Row>, String),
     /// A recorded history: its text, the name of its model, and its initial value.
     History(String, String, String),
 }
@@ -85,8 +82,6 @@ pub enum Said {
     Explored(Option<Explored>),
     /// Whether the history is linearizable, or why that cannot be decided.
     Linear(Result<Linearity, Unjudged>),
-    /// A batch of grades, in submission order.
-    Graded(Vec<Grade>),
     /// Progress or the result of checking a recorded history. Only the chunk `pages` can decode it.
     History(Vec<u8>),
 }

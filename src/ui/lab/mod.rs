@@ -1,11 +1,11 @@
 //! The lab: features that few visitors open and that should not delay a first visit, such as a lesson's experiments
 //! and the failure search. It has its own chunk, plus one for each lesson that it queries.
 
-pub mod background;
+pub(super) mod background;
 mod build;
 mod kept;
 mod measure;
-pub(super) mod measure_panel;
+pub mod measure_panel;
 pub(super) mod plot;
 mod search;
 pub(super) mod thread;
@@ -95,10 +95,4 @@ impl Props {
         let lesson = chunks::known_id(self.lesson).map(Chunk::Whole);
         core::iter::once(Chunk::Lab).chain(lesson).collect()
     }
-}
-
-/// The former place of [`crate::ui::pages`].
-#[doc(hidden)]
-pub mod pages {
-    pub use crate::ui::pages::{Breaks, Case, PAGES, Pages, case};
 }

@@ -10,12 +10,10 @@ use super::background::{DONE, End, Explored, FAILED, Hunt, Said, Task, Trials, W
 use super::thread::{OF_CLASS, OF_DESIGNER, OF_WORKSHOP, Part, Word};
 use crate::checks::Kind;
 use crate::explore::{Bounds, Stopped};
-use crate::homework::{Row, grade};
 use crate::i18n::Lang;
 use crate::lessons::fetch_whole;
 use crate::session::measurement::Measurement;
-use crate::session::words::link_value;
-use crate::session::{Cleared, ExploreAsk, ExploreFind, HuntAsk, HuntProgress, Hunter, Unjudged, lesson_of};
+use crate::session::{Cleared, ExploreAsk, ExploreFind, HuntAsk, HuntProgress, Hunter, Unjudged};
 use crate::ui::browser::chunks::{self, Chunk, Slot};
 use js_sys::{Date, Function, Reflect, Uint8Array, global};
 use std::pin::Pin;
@@ -23,9 +21,6 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
-
-/// The column of a submission that has the run's link.
-const LINK_COLUMN: usize = 2;
 
 /// The interval between progress reports, in milliseconds.
 const REPORT_INTERVAL_MS: f64 = 200.0;
@@ -92,8 +87,8 @@ async fn delegate(owner: u8, order: &[u8]) {
 /// Fetches the lesson of a task, and does it.
 async fn carry_out(task: Task, part: Part) {
     let lesson = match &task {
-        // No lesson is called "", so none is fetched here. Grading fetches its own, and a history needs none.
-        Task::Grade(..) | Task::History(..) => "",
+        // No lesson is called "", so none is fetched here. A history needs none.
+        Task::History(..) => "",
         Task::Trials(trials) => &*trials.lesson,
         Task::Hunt(hunt) => &hunt.lesson,
         Task::Linear(lesson, ..) => lesson,
@@ -107,7 +102,6 @@ async fn carry_out(task: Task, part: Part) {
         Task::Trials(trials) => run_trials(&trials),
         Task::Hunt(hunt) if hunt.is_every => reply(Said::Explored(search_exhaustively(&hunt))),
         Task::Hunt(hunt) => search_for_failure(&hunt, part).await,
-        Task::Grade(rows, lang) => grade_all(&rows, &lang).await,
         Task::History(text, model, initial) => check_history(&text, &model, &initial).await,
         Task::Linear(lesson, link, limit, lang) => reply(check_linearizability(&lesson, &link, limit, &lang)),
     }
@@ -283,28 +277,6 @@ fn search_exhaustively(hunt: &Hunt) -> Option<Explored> {
 
 fn way(find: ExploreFind) -> Way {
     Way { actions: find.actions, why: find.why, link: find.link.ok() }
-}
-
-/// Grades the submissions, fetching each lesson when a run first needs it. The page grades in the chunk `class`
-/// instead, but [`Task::Grade`] is part of the released API.
-async fn grade_all(rows: &[Row], lang: &str) {
-    let lang = Lang::from_tag(lang).unwrap_or_default();
-    let (mut grades, mut timer) = (Vec::new(), ReportTimer::new());
-    for row in rows {
-        let lesson = lesson_of(link_value(&row.cells[LINK_COLUMN])).ok();
-        let lesson = lesson.and_then(|lesson| chunks::known_id(&lesson));
-        if let Some(lesson) = lesson
-            && Chunk::Whole(lesson).fetch().await.is_err()
-        {
-            reply(Said::Graded(grades));
-            return fail();
-        }
-        grades.push(grade(row, chunks::entry, lang));
-        if timer.is_due() {
-            reply(Said::Graded(core::mem::take(&mut grades)));
-        }
-    }
-    reply(Said::Graded(grades));
 }
 
 /// Checks a recorded history. The readers and models come with the chunk of the pages.

@@ -11,30 +11,22 @@ pub(super) mod keys;
 pub(super) mod panels_chunk;
 pub(super) mod prepared;
 pub(super) mod quiz;
-pub(super) mod released;
 pub(super) mod remote;
 pub(super) mod replay_loader;
 pub(super) mod tools_chunk;
 pub(super) mod views;
 
-pub use super::browser::focus::{bring, come_to};
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use super::compat::ask::Ask;
-// Not a released item: the tests that mount a component need its name.
-#[doc(hidden)]
-pub use super::model::command::Command;
-pub use super::model::run::{OpenedRun, RunCell, cell};
 pub use driver::Msg;
 pub use first_run::autoplays;
 pub(in crate::ui) use first_run::needs_links;
-pub use released::{Open, Words};
 pub use tools_chunk::{TOOLS, Tools};
 
 use super::browser::chunks::{self, Chunk};
 use super::browser::{resume, site_url};
+use super::model::command::Command;
 use super::model::player::LessonModel;
 use super::model::route::LessonRoute;
+use super::model::run::OpenedRun;
 use crate::session::LinkError;
 use actions_chunk::ACTIONS_SLOT;
 use driver::Driver;

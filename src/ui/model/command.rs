@@ -129,10 +129,13 @@ pub enum Command {
 /// A fault that waits for the next message on a link.
 #[derive(Copy, Clone, PartialEq, Debug)]
 pub struct ArmedFault {
+    /// The sender.
     pub from: NodeId,
+    /// The receiver.
     pub to: NodeId,
     /// Whether a message in the other direction is spared.
     pub is_one_way: bool,
+    /// What happens to that message.
     pub fault: MessageFault,
 }
 

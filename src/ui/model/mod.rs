@@ -16,13 +16,13 @@ pub(crate) mod documents;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod focus;
 #[cfg(any(test, target_arch = "wasm32"))]
-pub mod key_name;
+pub(super) mod key_name;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod lecture;
 #[cfg(any(target_arch = "wasm32", test))]
-pub mod loopback;
+pub(super) mod loopback;
 #[cfg(any(test, target_arch = "wasm32"))]
-pub mod modes;
+pub(super) mod modes;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod my_courses;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -47,19 +47,19 @@ pub mod queries;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod reading;
 #[cfg(any(test, target_arch = "wasm32"))]
-pub mod renumbering;
+pub(super) mod renumbering;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod requests;
 pub mod route;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub mod run;
 #[cfg(any(test, target_arch = "wasm32"))]
-pub mod seed_queue;
-pub mod sharer_note;
+pub(super) mod seed_queue;
+pub(super) mod sharer_note;
 #[cfg(any(test, target_arch = "wasm32"))]
-pub mod stage_tool;
+pub(super) mod stage_tool;
 #[cfg(any(test, target_arch = "wasm32"))]
-pub mod stories;
+pub(super) mod stories;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod story_progress;
 #[cfg(any(test, target_arch = "wasm32"))]
@@ -68,7 +68,7 @@ pub(crate) mod task_text;
 pub(crate) mod teach;
 #[cfg(all(test, not(feature = "split")))]
 mod tests;
-pub mod thing;
+pub(super) mod thing;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod walk;
 #[cfg(any(test, target_arch = "wasm32"))]

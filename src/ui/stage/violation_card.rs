@@ -1,11 +1,9 @@
 //! The violation card: when a property breaks, the stage explains what happened before anything else continues.
 
-use crate::i18n::Lang;
-use crate::session::PropertyView;
 use crate::sim::{NodeId, RecordId};
 use crate::strings::Strings;
 use crate::ui::model::command::Command;
-use crate::ui::model::player::violation::{FailedProperty, headline};
+use crate::ui::model::player::violation::FailedProperty;
 use crate::ui::widgets::icons::{Sign, icon};
 use std::rc::Rc;
 use yew::prelude::*;
@@ -13,7 +11,7 @@ use yew::prelude::*;
 /// A property that has just broken.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Violation {
-    /// Its [headline](Self::headline).
+    /// Its headline, which says that the property failed.
     pub name: AttrValue,
     /// What happened, in a sentence.
     pub sentence: AttrValue,
@@ -23,23 +21,6 @@ pub struct Violation {
     pub guilty: Rc<Vec<NodeId>>,
     /// The id of the property, if it is an *eventually*: a link has to name it.
     pub overdue: Option<&'static str>,
-}
-
-impl Violation {
-    /// Says that a property failed. Its name alone, such as "Charged at most once", would say the opposite.
-    pub fn headline(property: &PropertyView, lang: Lang) -> AttrValue {
-        headline(property, lang).into()
-    }
-
-    /// The explanation of a broken property; `None` for one that holds.
-    pub fn of(
-        property: &PropertyView,
-        nodes: &[(NodeId, String)],
-        place: impl Fn(RecordId) -> Option<NodeId>,
-        lang: Lang,
-    ) -> Option<Self> {
-        FailedProperty::violated(property, nodes, place, lang).map(Self::from)
-    }
 }
 
 impl From<FailedProperty> for Violation {

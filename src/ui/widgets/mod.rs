@@ -1,14 +1,14 @@
 //! Controls that any part of the page may use.
 
 pub(super) mod bin;
-pub mod copy_button;
-pub mod dialog;
-pub mod dropdown;
+pub(super) mod copy_button;
+pub(super) mod dialog;
+pub(super) mod dropdown;
 pub(super) mod hand_out;
-pub mod icons;
+pub(super) mod icons;
 pub mod live_region;
 pub mod notices;
-pub mod paged;
-pub mod param_field;
-pub mod roving;
-pub mod tabs;
+pub(super) mod paged;
+pub(super) mod param_field;
+pub(super) mod roving;
+pub(super) mod tabs;

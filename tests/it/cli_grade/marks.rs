@@ -121,9 +121,9 @@ fn every_stored_solution_of_today_and_of_the_release_is_the_sites_but_a_rule_or_
     let mut list = String::new();
     for entry in lessons::all() {
         let id = entry.about.id;
-        let files =
-            ["runs.txt", "released.txt"].map(|file| std::fs::read_to_string(crate::common::record_path(id, file)));
-        for line in files.iter().flatten().flat_map(|file| file.lines()) {
+        let mut files = netsplit_press::released_lists(format!("lessons/{id}").as_ref()).unwrap();
+        files.push(crate::common::record_path(id, "runs.txt"));
+        for line in String::from_iter(files.iter().map(|file| std::fs::read_to_string(file).unwrap())).lines() {
             if let Some((task, rest)) = line.strip_prefix("task.").and_then(|it| it.split_once(' ')) {
                 list += &format!("{},{id}/{task},{}\n", list.len(), rest.rsplit(' ').next().unwrap());
             }

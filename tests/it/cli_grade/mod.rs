@@ -16,9 +16,9 @@ mod whose;
 
 use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use netsplit::homework::Solved;
+use netsplit::homework::course::{Course, Part};
 use netsplit::homework::file::{self, Homework};
 use netsplit::lessons;
-use netsplit::ui::course::{Course, Part};
 use serde_json::Value;
 use std::fs;
 use std::path::Path;

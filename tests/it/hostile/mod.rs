@@ -107,13 +107,14 @@ fn fuzz_scripts() {
 }
 
 /// Grades a file and checks that every result is one harmless row of CSV. Returns the number of rows,
-/// or `None` if the file was refused.
+/// or `None` if there is none.
 fn graded(bytes: &[u8], worst: &mut WorstTime) -> Option<usize> {
-    let grades: Vec<_> = worst.time(|| {
-        #[allow(deprecated)]
-        let rows = homework::read("file", bytes, Lang::En).ok()?;
-        let grade = |row| homework::grade(row, lessons::find, Lang::En);
-        Some(rows.iter().map(grade).collect())
+    let grades = worst.time(|| {
+        let mut intake = homework::intake::Intake::new(&[], Lang::En);
+        intake.add("file.txt", bytes).ok()?;
+        let (pile, checker) = (intake.finish(), homework::check::Checker::new(lessons::find, &[], Lang::En));
+        let checked = pile.hand_ins.iter().flat_map(|hand_in| checker.check(hand_in));
+        Some(Vec::from_iter(checked.map(|it| it.grade))).filter(|grades| !grades.is_empty())
     })?;
     for grade in &grades {
         let line = homework::csv(grade.cells().iter().map(String::as_str));
@@ -142,7 +143,7 @@ fn fuzz_homework_files() {
         let rows = graded(&bytes, worst);
         // A file that the page imports must be graded in full, and must survive another export.
         if let Ok(Ok(file)) = std::str::from_utf8(&bytes).map(homework::file::read) {
-            assert_eq!(rows, Some(file.lessons.iter().map(|(_, tasks)| tasks.len()).sum()));
+            assert_eq!(rows.unwrap_or(0), file.lessons.iter().map(|(_, tasks)| tasks.len()).sum::<usize>());
             assert_eq!(homework::file::read(&homework::file::write(&file)), Ok(file));
         }
         rows.is_some()

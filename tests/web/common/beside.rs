@@ -4,10 +4,10 @@ use super::{Mounted, document, reset_settings};
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::session::Params;
+use netsplit::ui::browser::prose::Prose;
+use netsplit::ui::browser::{storage, texts};
+use netsplit::ui::model::route::Page;
 use netsplit::ui::pages::{PageLoader, Props};
-use netsplit::ui::panels::prose::Prose;
-use netsplit::ui::route::Page;
-use netsplit::ui::{store, texts};
 use std::time::Duration;
 use web_sys::Element;
 
@@ -23,11 +23,11 @@ pub const PAGES: [&str; 5] = ["#/?lessons", "#/challenges", "#/design", "#/broke
 /// Resets the settings and the solved tasks, and loads every lesson's prose.
 pub fn reset_site() {
     reset_settings();
-    // `store::set` also replaces the values that an earlier test left in memory.
-    store::set("name", "");
-    store::set("course", "");
+    // `storage::set` also replaces the values that an earlier test left in memory.
+    storage::set("name", "");
+    storage::set("course", "");
     for entry in lessons::all() {
-        store::set(&format!("solved.{}", entry.about.id), "");
+        storage::set(&format!("solved.{}", entry.about.id), "");
         for lang in Lang::ALL {
             texts::remember(entry.about.id, lang, Prose(super::words::of(entry.about.id, lang)));
         }

@@ -21,6 +21,7 @@ pub const STAGE: Point = Point { x: 1006.0, y: 470.0 };
 /// An empty element at the end of the page.
 pub fn new_root() -> Element {
     static STYLED: Once = Once::new();
+    netsplit::ui::connect();
     let document = document();
     let body = document.body().expect("a body");
     let add = |tag: &str| {

@@ -219,8 +219,6 @@ fn select_stages(wanted: &Stages, depth: Depth) -> Result<Vec<Stage>, String> {
         Stages::All => stage.needs(depth).is_some(),
         Stages::Core => [TESTS, IN_BROWSER].contains(&stage.name),
         Stages::Fast | Stages::Lesson(_) => FAST.contains(&stage.name),
-        // `--only` was released with this name. The template is tested as every lesson is.
-        Stages::Only(name) if name == "a new lesson" => stage.name == TESTS,
         Stages::Only(name) => stage.name == name,
     };
     let mut stages: Vec<Stage> = STAGES.into_iter().filter(is_wanted).collect();
@@ -276,7 +274,6 @@ mod tests {
         for stage in &STAGES {
             assert_eq!(names(&Stages::Only(stage.name.to_owned())), [stage.name]);
         }
-        assert_eq!(names(&Stages::Only("a new lesson".into())), ["tests"]);
         let problem = select_stages(&Stages::Only("endtoend".into()), Depth::Full).err().unwrap_or_default();
         assert!(problem.contains("`end to end`"), "{problem}");
     }

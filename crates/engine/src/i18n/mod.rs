@@ -1,9 +1,5 @@
 //! Languages: which there are, and text that exists in all of them.
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::{DiagramStrings, HistoryStrings, HomeStrings, LabStrings, MoreStrings, Strings};
-
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 

@@ -3,87 +3,24 @@
 //! One damaged row must not cost the others their grades: an unclosed quote would swallow the rest of the file, so
 //! quoted text is checked before it is accepted.
 
-use super::bounds::{Excess, ROWS_MAX};
-use crate::hand_in::Row;
-use engine::i18n::{Lang, say};
 use kit::session::words::link_value;
 use kit::session::{LinkError, lesson_of};
 
-/// The columns that a file has, by the names that its first row may give them.
-const COLUMNS: [[&str; 2]; 3] = [["name", "姓名"], ["task", "任务"], ["link", "链接"]];
+/// A list has a name, a task and a link in each row.
+const COLUMN_COUNT: usize = 3;
 /// The possible column separators, likeliest first.
 pub const SEPARATORS: [char; 3] = [',', ';', '\t'];
 /// The line terminators, used singly or together.
 pub const ENDS: [char; 2] = ['\n', '\r'];
 /// The most line terminators within one row. Without a bound, a file of unclosed quotes would take quadratic time.
 const ENDS_MAX: usize = 100;
-/// A cell that is longer, in bytes, is no column's name: it may be a link, however damaged.
-const TITLE_MAX: usize = 64;
 /// Cells beyond this column are ignored. Spreadsheets have no more columns.
 const CELLS_MAX: usize = 16_384;
-
-/// Whether there is a link to a run, whole or damaged.
-pub fn has_link(row: &Row) -> bool {
-    is_or_was_link(&row.cells[2])
-}
 
 /// Whether a cell holds a link to a run, whole or damaged.
 pub fn is_or_was_link(link: &str) -> bool {
     let is_cut = link.split_once('.').is_some_and(|it| it.0.parse::<u32>().is_ok());
     is_cut || link.contains("run=") || link.contains("?show=") || lesson_of(link) != Err(LinkError::Damaged)
-}
-
-/// The submissions in a file, without the header row. An error describes a problem with the file as a whole, and how
-/// to fix it.
-pub fn rows(bytes: &[u8], lang: Lang) -> Result<Vec<Row>, String> {
-    let mut rest = decoded(bytes, lang)?.trim_start_matches('\u{feff}');
-    let separator = separator(rest);
-    let (mut positions, mut rows) = ([0, 1, 2], Vec::new());
-    let (mut is_first, mut widest) = (true, 0);
-    loop {
-        rest = rest.trim_start_matches(ENDS);
-        if rest.is_empty() {
-            break;
-        }
-        if rows.len() == ROWS_MAX {
-            return Err(Excess::Rows.words(lang));
-        }
-        let (cells, after, is_damaged) = next(rest, separator, positions);
-        rest = after;
-        widest = widest.max(cells.len());
-        if std::mem::take(&mut is_first)
-            && let Some(named) = header(&cells, lang)?
-        {
-            positions = named;
-            continue;
-        }
-        let cell = |index: usize| cells.get(index).cloned().unwrap_or_default();
-        rows.push(Row { cells: positions.map(cell), is_damaged });
-    }
-    if widest == 1 {
-        return Err(say!(
-            lang,
-            "no row has more than one column; separate name, task and link by commas, semicolons or \
-             tabs",
-            "每一行都只有一列；请用逗号、分号或制表符分隔姓名、任务和链接"
-        ));
-    }
-    Ok(rows)
-}
-
-fn decoded(bytes: &[u8], lang: Lang) -> Result<&str, String> {
-    if bytes.starts_with(b"\xff\xfe") || bytes.starts_with(b"\xfe\xff") {
-        return Err(say!(lang, "it is UTF-16; save it as `CSV UTF-8`", "它是 UTF-16 编码的；请另存为 `CSV UTF-8`"));
-    }
-    std::str::from_utf8(bytes).map_err(|error| {
-        let before = String::from_utf8_lossy(&bytes[..error.valid_up_to()]);
-        let line = 1 + before.replace("\r\n", "\n").matches(ENDS).count();
-        say!(
-            lang,
-            "line {line} is not UTF-8; save it as `CSV UTF-8`",
-            "第 {line} 行不是 UTF-8 编码；请另存为 `CSV UTF-8`"
-        )
-    })
 }
 
 /// The separator that yields the most lines with all columns, or failing that, with two.
@@ -94,35 +31,11 @@ pub fn separator(text: &str) -> char {
             let cells = lines.map(|line| line_cells(line, separator).len());
             cells.filter(|cells| *cells >= count).count()
         };
-        (wide(COLUMNS.len()), wide(2))
+        (wide(COLUMN_COUNT), wide(2))
     };
     // `max_by_key` takes the last of equals, so reversing lets the likeliest separator win a tie.
     let likeliest = SEPARATORS.into_iter().rev().max_by_key(|it| columns(*it));
     likeliest.unwrap_or(SEPARATORS[0])
-}
-
-/// The column positions, if this row is a header. Naming only some columns is an error: the contents of the others
-/// must not be guessed.
-fn header(cells: &[String], lang: Lang) -> Result<Option<[usize; 3]>, String> {
-    let names: Vec<String> = cells.iter().map(|cell| cell.to_lowercase()).collect();
-    let index = |column: [&str; 2]| names.iter().position(|name| column.contains(&&**name));
-    let found = COLUMNS.map(index);
-    if let [Some(name), Some(task), Some(link)] = found {
-        return Ok(Some([name, task, link]));
-    }
-    // A submission may come from a student named Link.
-    let is_title = |cell: &String| cell.len() <= TITLE_MAX && !cell.contains("run=") && !is_link(cell);
-    if found == [None; 3] || !cells.iter().all(is_title) {
-        return Ok(None);
-    }
-    let lacking = COLUMNS.iter().zip(found);
-    let lacking = lacking.filter_map(|([name, _], index)| index.is_none().then_some(*name));
-    let lacking = lacking.collect::<Vec<_>>().join(", ");
-    Err(say!(
-        lang,
-        "the first row names its columns, but has no {lacking}; name them name, task, link",
-        "首行写的是列名，其中却没有 {lacking}；请把列名写成 name、task、link（姓名、任务、链接）"
-    ))
 }
 
 fn is_link(cell: &str) -> bool {
@@ -239,9 +152,13 @@ mod tests {
     /// Checks the rows of a file, each with its cells between bars, and `!` behind a damaged one.
     #[track_caller]
     fn check(file: &str, expect: &[&str]) {
-        let rows = rows(file.as_bytes(), Lang::En).expect("it can be read");
-        let words = |row: &Row| row.cells.join("|") + if row.is_damaged { "!" } else { "" };
-        let found: Vec<String> = rows.iter().map(words).collect();
+        let (mut rest, mut found) = (file.trim_start_matches(ENDS), Vec::new());
+        while !rest.is_empty() {
+            let (mut cells, after, is_damaged) = next(rest, separator(file), [0, 1, 2]);
+            cells.resize(COLUMN_COUNT, String::new());
+            found.push(cells.join("|") + if is_damaged { "!" } else { "" });
+            rest = after.trim_start_matches(ENDS);
+        }
         assert_eq!(found, expect, "{file:?}");
     }
 
@@ -262,7 +179,7 @@ mod tests {
     fn a_line_break_in_quotes_belongs_to_the_cell() {
         check("\"a\nb\",t,l\nc,t,m", &["a\nb|t|l", "c|t|m"]);
         check("a,t,l\r\nb,\"t\",\"\r\nm\r\n\"", &["a|t|l", "b|t|m"]);
-        check("link,name,task\nl,\"a\n\n, b\",t", &["a\n\n, b|t|l"]);
+        check("link,name,task\nl,\"a\n\n, b\",t", &["link|name|task", "l|a\n\n, b|t"]);
     }
 
     #[test]
@@ -287,30 +204,6 @@ mod tests {
         check("a;t;l\nb, c;t;m", &["a|t|l", "b, c|t|m"]);
         check("a\tt\tl\n\"b\tc\"\tt\tm", &["a|t|l", "b\tc|t|m"]);
         check("a;b;c\nd;e,t,l\nf,t,m", &["a;b;c||", "d;e|t|l", "f|t|m"]);
-        check("Name;Link;Task\n\"a\nb\";l;t", &["a\nb|t|l"]);
-    }
-
-    #[test]
-    fn a_file_that_is_wrong_as_a_whole_is_refused() {
-        let check = |bytes: &[u8], expect: &str| {
-            let why = rows(bytes, Lang::En).expect_err(expect);
-            assert!(why.contains(expect), "{why}");
-        };
-        check(b"\xff\xfea\0,\0t\0", "it is UTF-16");
-        check(b"\xfe\xff\0a\0,\0t", "it is UTF-16");
-        // GBK.
-        check(b"a,t,l\r\n\xd5\xc5\xc8\xfd,t,l", "line 2 is not UTF-8; save it");
-        check(b"a|t|l\nb|t|l", "no row has more than one column");
-        check(b"\"a,t,l\"\n\"b,t,l\"", "no row has more than one column");
-        check(b"name\na", "has no task, link;");
-        check(b"Student,Task,LINK\na,t,l", "has no name;");
-        check("姓名\t链接\na\tl".as_bytes(), "has no task;");
-    }
-
-    #[test]
-    fn who_is_called_like_a_column_is_no_header() {
-        let long = "x".repeat(TITLE_MAX + 1);
-        check(&format!("Link,t,{long}"), &[&format!("Link|t|{long}")]);
-        check("Link,t,#?run=x", &["Link|t|#?run=x"]);
+        check("Name;Link;Task\n\"a\nb\";l;t", &["Name|Link|Task", "a\nb|l|t"]);
     }
 }

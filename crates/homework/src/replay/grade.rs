@@ -62,12 +62,7 @@ impl Grade {
     }
 }
 
-/// Grades a submission; `find` gives a lesson by its name.
-pub fn grade(row: &Row, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> Grade {
-    examined(row, find, lang).0
-}
-
-/// The grade, and the run at its end if it could be played.
+/// The grade, and the run at its end if it could be played. `find` gives a lesson by its name.
 pub fn examined(row: &Row, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> (Grade, Option<Box<dyn Session>>) {
     let [name, task, link] = &row.cells;
     let session = if row.is_damaged {

@@ -9,9 +9,6 @@
 mod building;
 mod glimpse;
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::{Glimpse, glimpse};
 pub use building::{SEED, proof, proof_with, task_of};
 pub use glimpse::{first_run, living_run, living_run_with};
 

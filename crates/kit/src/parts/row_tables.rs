@@ -43,9 +43,6 @@ macro_rules! messages {
             })+
         }
     }};
-    ($wanted:ident, match $message:ident { $pattern:pat $(if $guard:expr)? => $kind:ident $($released:tt)+ }) => {
-        $crate::positional_messages!($wanted, $message, $pattern $(if $guard)? => $kind $($released)+)
-    };
 }
 
 /// The rows of a lesson's notes.
@@ -111,9 +108,6 @@ macro_rules! notes {
             })+
         }
     }};
-    ($world:ident, $lang:ident, match $note:ident { $pattern:pat $(if $guard:expr)? => $rank:ident $($released:tt)+ }) => {
-        $crate::positional_notes!($world, $lang, $note, $pattern $(if $guard)? => $rank $($released)+)
-    };
 }
 
 /// One text of a row.

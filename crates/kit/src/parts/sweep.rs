@@ -6,9 +6,6 @@ use crate::session::experiment::{Axis, Series, Theory};
 use crate::session::{Param, Params};
 use engine::i18n::Text;
 
-#[doc(hidden)]
-pub use crate::compat::positional::{curve, line};
-
 /// The switch for additional points. It must be the first parameter of its experiment.
 #[rustfmt::skip]
 pub const FINE: Param = param!("fine", flag, default: 0,

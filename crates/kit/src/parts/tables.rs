@@ -126,7 +126,6 @@ macro_rules! param {
             default: $default,
         }
     };
-    ($($released:tt)+) => { $crate::positional_param!($($released)+) };
 }
 
 /// One of several short lessons: its title in English and Chinese, and the settings that choose it.
@@ -183,15 +182,6 @@ macro_rules! listed_stories {
             use $crate::session::{Teaching, story::Script};
             &Script::tracks::<{ Self::SCRIPTS.len() }>(Self::SCRIPTS)
         };
-    };
-}
-
-/// The stories of a lesson without [`scripts`], each with its name in addresses and its minutes.
-#[doc(hidden)]
-#[macro_export]
-macro_rules! stories {
-    ($($name:literal $minutes:literal),+ $(,)?) => {
-        &[$($crate::session::Story::new($name, $minutes)),+]
     };
 }
 
@@ -263,7 +253,6 @@ macro_rules! broken {
             }),+
         ];
     };
-    (correct $($released:tt)+) => { $crate::positional_broken!($($released)+); };
 }
 
 /// The rules that a learner can put together from lines, in the tab *Build*. Defines `RULES`.
@@ -302,8 +291,6 @@ macro_rules! built {
     (@role Needed if_left_out) => { $crate::session::Part::Needed };
     (@role Wrong if_included) => { $crate::session::Part::Wrong };
     (@role Idle if_included) => { $crate::session::Part::Idle };
-    (@role $role:ident released) => { $crate::session::Part::$role };
-    ($rule:literal $($released:tt)+) => { $crate::positional_built!($rule $($released)+); };
 }
 
 /// A task: its id, the `settings:` that it is set in, and its goal. That is the lines of a [`checklist`](crate::checklist!),

@@ -22,12 +22,6 @@ mod waterfall;
 mod way;
 mod zone;
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::cuts::{crossed, groups_without};
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::labels::{ARC_GAP, CELL, Label, Says, is_crowded, labels, reasons};
 pub use area::{Area, width};
 pub use backdrop::{Align, Bar, Mark, on_circle};
 pub use chart::{Chart, ChartBar, ChartLine, ChartPlot, Stroke};
@@ -43,7 +37,6 @@ pub(crate) use queue::Queue;
 pub use queue::QueuedCall;
 pub use scope::Scope;
 pub use site::Site;
-pub(crate) use split::joined;
 pub use split::{borders, groups};
 pub use stretch::Stretch;
 pub use subject::Subject;

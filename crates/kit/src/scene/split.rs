@@ -11,7 +11,7 @@ pub fn groups(scene: &Scene, among: &[NodeId]) -> Vec<Vec<NodeId>> {
 }
 
 /// The connected components of `among`, given the `open` links.
-pub(crate) fn joined(among: &[NodeId], open: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<Vec<NodeId>> {
+fn joined(among: &[NodeId], open: impl Iterator<Item = (NodeId, NodeId)>) -> Vec<Vec<NodeId>> {
     let mut groups: Vec<Vec<NodeId>> = among.iter().map(|id| vec![*id]).collect();
     for (a, b) in open {
         let group_of = |id| groups.iter().position(|group| group.contains(&id));
@@ -120,19 +120,6 @@ mod tests {
         check(&[], &[&[0, 1, 2, 3]]);
         check(&[(0, 1)], &[&[0, 1, 2, 3]]);
         check(&[(0, 1), (0, 2), (1, 3), (2, 3)], &[&[0, 3], &[1, 2]]);
-    }
-
-    #[test]
-    #[allow(deprecated)]
-    fn a_line_down_the_middle_parts_left_from_right() {
-        use crate::scene::{crossed, groups_without};
-        let (from, to) = (Point { x: 500.0, y: 50.0 }, Point { x: 510.0, y: 600.0 });
-        let scene = square(&[]);
-        let cut = crossed(&scene, from, to);
-        let names: Vec<_> = cut.iter().map(|(a, b)| (a.0, b.0)).collect();
-        assert_eq!(names, [(0, 1), (0, 2), (1, 3), (2, 3)]);
-        let apart = groups_without(&scene, &ids(&[0, 1, 2, 3]), &cut);
-        assert_eq!(apart, [ids(&[0, 3]), ids(&[1, 2])]);
     }
 
     #[test]

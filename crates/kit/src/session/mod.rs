@@ -35,8 +35,6 @@ mod view;
 pub mod words;
 mod world;
 
-#[doc(hidden)]
-pub use crate::compat::values;
 pub use api::history::{Moment, Operation, Outcome};
 pub use api::limits::{LinkError, STEPS_MAX};
 pub use api::session::Session;

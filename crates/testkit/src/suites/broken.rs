@@ -5,11 +5,6 @@
 //! search.
 
 use crate::Tested;
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::{
-    every_correct_protocol_holds_for_a_share_of_the_seeds, the_correct_protocol_holds_where_its_variants_break,
-};
 use crate::seeds::{first_caught, runs};
 use engine::checks::{Kind, Verdict};
 use kit::entry::{BeginHunt, Entry};

@@ -3,9 +3,6 @@
 //! A line is `Needed`, `Wrong` or `Idle` (harmless), and `chosen` is a bit mask of lines. With the needed lines the
 //! protocol must make progress, and each mistake must be caught by the page's failure search (`hunt`).
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::the_right_lines_hold;
 use crate::seeds::runs;
 use crate::{Lack, Tested};
 use engine::i18n::Lang;

@@ -1,9 +1,6 @@
 //! Plays a story by pressing only *Continue*. Checks that it reaches its end, and that messages move slowly enough for
 //! a reader to follow.
 
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::{continue_alone_leads_through_every_story, messages_take_their_time_on_the_stage};
 use crate::seeds::share;
 use engine::sim::Micros;
 use kit::entry::Entry;

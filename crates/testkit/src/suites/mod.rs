@@ -65,16 +65,10 @@ pub mod verdicts;
 #[doc(hidden)]
 pub mod visible;
 
-#[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::labels;
-
 /// Defines the tests of a lesson, given its `ENTRY`, in a test program of the lesson's package.
 ///
-/// With `lacks { … }`, a test that meets no case fails, unless the lesson says why it has none. So does a reason that is
-/// not needed. Without it, such a test only prints a warning. See
-/// [`Lack`](crate::Lack) for the names:
+/// A test that meets no case fails, unless `lacks { … }` says why the lesson has none. So does a reason that is not
+/// needed. See [`Lack`](crate::Lack) for the names:
 ///
 /// ```text
 /// lesson_tests!(lesson_echo::ENTRY, lacks { Experiments: "nothing in it is left to chance" });

@@ -6,12 +6,6 @@
 use super::drive::{SEEDS, open, walk};
 use super::story::tracks;
 use super::visible::{Table, unseen};
-#[doc(hidden)]
-#[allow(deprecated)]
-pub use crate::compat::{
-    a_replay_without_ends_otherwise, every_card_can_be_read_on_every_screen,
-    every_sentence_has_a_subject_whatever_the_seed,
-};
 use crate::seeds::share;
 use crate::{Lack, Tested};
 use engine::i18n::Lang;

@@ -27,12 +27,8 @@ pub(in crate::ui) static READING_SLOT: Slot<DrawReading> = Slot::new();
 
 pub(in crate::ui) static READING: DrawReading = |source| html! { <page::Reading {source} /> };
 
-/// The page: every card of every story beside its figure, and then explanations, mistakes and sources.
-pub fn more_panel(_: &Strings, lesson: &'static str, prose: Prose, course: Option<&Part>) -> Html {
-    at_story(lesson, prose, course, None)
-}
-
-/// The page, scrolled to `story` if one is given.
+/// The page: every card of every story beside its figure, and then explanations, mistakes and sources. It is scrolled to
+/// `story` if one is given.
 pub(super) fn at_story(lesson: &'static str, prose: Prose, course: Option<&Part>, story: Option<&'static str>) -> Html {
     html! { <Loader source={Source { lesson, prose, course: course.cloned(), story }} /> }
 }

@@ -1,9 +1,9 @@
 //! Navigation within the tab *Reading*: links to its sections (anchors), and saving and restoring the scroll position.
 
+use crate::ui::browser::focus::focus;
 use crate::ui::browser::{resume, site_url};
 use crate::ui::column::tab_address::{set_in_address, use_tab_address};
 use crate::ui::model::route::{ANY_STORY, LessonRoute, READ, asked};
-use crate::ui::stage::focus;
 use gloo_events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;

@@ -246,7 +246,7 @@ impl Controller {
 
     fn receive(&mut self, reply: Said) {
         match reply {
-            Said::Values(_) | Said::Graded(_) | Said::History(_) => {}
+            Said::Values(_) | Said::History(_) => {}
             Said::Hunting(progress) => self.progress = Some(progress),
             Said::Hunted(report) => {
                 self.stop();

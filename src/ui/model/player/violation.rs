@@ -2,7 +2,6 @@
 
 use crate::checks::{Kind, Verdict};
 use crate::i18n::{Lang, Text, fill};
-use crate::session::values::is_named;
 use crate::session::{PropertyView, Session};
 use crate::sim::{NodeId, RecordId};
 use crate::strings::Strings;
@@ -28,6 +27,11 @@ pub struct FailedProperty {
 pub fn headline(property: &PropertyView, lang: Lang) -> String {
     let pattern = if property.kind == Kind::Eventually { &OVERDUE } else { &BROKEN };
     fill(pattern.get(lang), &[property.name.get(lang)])
+}
+
+/// Whether a sentence has a node's name as a word of its own.
+fn is_named(sentence: &str, name: &str) -> bool {
+    sentence.split(|letter: char| !letter.is_ascii_alphanumeric()).any(|word| word == name)
 }
 
 impl FailedProperty {

@@ -5,9 +5,9 @@ use super::watch_stage::{Ownership, Props};
 use crate::i18n::Text;
 use crate::lessons::design::scorecard::{Cell, Incident, SEED, Targets, Trial};
 use crate::ui::browser::chunks;
-use crate::ui::lesson_page::{OpenedRun, cell};
 use crate::ui::model::design::editor::Editor;
 use crate::ui::model::route::DESIGN;
+use crate::ui::model::run::{OpenedRun, cell};
 use std::rc::Rc;
 use yew::prelude::*;
 

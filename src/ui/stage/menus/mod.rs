@@ -16,7 +16,7 @@ pub mod words;
 
 pub(in crate::ui) use controls::MenuContext;
 pub use links::LinksPanel;
-pub use model::{Menu, menu};
+pub use model::menu;
 pub(in crate::ui) use partition::partition_panel;
 pub(in crate::ui) use popover::Popover;
 pub use schedule::ScheduleDialog;

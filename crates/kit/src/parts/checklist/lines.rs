@@ -187,7 +187,7 @@ mod tests {
             checklist_lines! { lines;
                 milestone once step.contains('a') => ("", "");
                 milestone step.contains('b') => ("", "");
-                step.contains('c'), lost step.contains('d') => ("", "");
+                step.contains('c'), impossible_if step.contains('d') => ("", "");
             }
         };
         assert_eq!(checkboxes(&["b", "", "a", "d"], list), ["++-", "---", "+--", "+-x"]);

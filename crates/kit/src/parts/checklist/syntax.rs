@@ -45,10 +45,6 @@ macro_rules! checklist_lines {
         $lines.set_words($words)
     };
     (@words $lines:ident, $lang:ident, ($($text:tt)+)) => { $lines.set_words($crate::engine::i18n::say!($lang, $($text)+)) };
-    // `lost` is the released word for `impossible_if`.
-    (@$kind:ident $lines:ident; $test:expr, lost $($rest:tt)+) => {
-        $crate::checklist_lines!(@$kind $lines; $test, impossible_if $($rest)+);
-    };
     (@$kind:ident $lines:ident; $test:expr $(, impossible_if $lost:expr)? $(, due $due:expr)? => $words:tt; $($later:tt)*) => {
         $crate::checklist_lines!($lines; $($later)*);
         let is_true = $lines.needs($crate::LineKind::$kind) && $test;

@@ -182,11 +182,6 @@ impl<P: Protocol> StoryStep<P> {
     pub const fn catching(self) -> Self {
         Self { catches: true, ..self }
     }
-
-    /// Makes the story fast-forward to this step.
-    pub const fn skimmed(self) -> Self {
-        Self { skims: true, ..self }
-    }
 }
 
 /// A question asked when the run reaches a certain point. Its text is in the lesson's prose under `predict.<id>`; the

@@ -1,4 +1,4 @@
-//! Drives the whole model as the page does. Presses are written as in `tests/it/released/presses-*.txt`.
+//! Drives the whole model as the page does. Presses are written as in `presses.txt`.
 
 mod announcer;
 mod free_play;
@@ -59,20 +59,12 @@ struct Page {
     frame_ms: f64,
     /// What was announced, with the time stamp of the frame.
     heard: Vec<(f64, String)>,
-    find_lesson: FindLesson,
 }
-
-/// Gives the lesson with an id.
-type FindLesson = fn(&str) -> Option<&'static Opening>;
 
 impl Page {
     fn open(address: &str) -> Self {
-        Self::open_among(address, |id| Some(find(id)?.opening))
-    }
-
-    fn open_among(address: &str, find_lesson: FindLesson) -> Self {
         let Route::Lesson(route) = &Route::parse(address) else { panic!("{address} is no lesson") };
-        let lesson = find_lesson(&route.id).expect(address);
+        let lesson = find(&route.id).expect(address).opening;
         let modes = if names_only_lesson(route, address) {
             Modes::autoplay(Some(lesson), living_run(lesson, false).map(cell))
         } else {
@@ -86,7 +78,7 @@ impl Page {
         model.arrive(route, address, false);
         model.player.receive_prose(&route.id, Lang::En, Some(Prose(prose(&route.id, Lang::En))));
         model.player.refresh();
-        Self { model, frame_ms: 0.0, heard: Vec::new(), find_lesson }
+        Self { model, frame_ms: 0.0, heard: Vec::new() }
     }
 
     fn player(&self) -> &RunPlayer {
@@ -124,7 +116,7 @@ impl Page {
     fn perform_effects(&mut self) {
         for effect in self.model.player.take_effects() {
             match effect {
-                Effect::Navigate(address) => *self = Self::open_among(&address, self.find_lesson),
+                Effect::Navigate(address) => *self = Self::open(&address),
                 Effect::Announce(text) => self.heard.push((self.frame_ms, text)),
                 _ => {}
             }

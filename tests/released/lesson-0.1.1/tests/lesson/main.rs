@@ -1,3 +1,0 @@
-//! The tests that every lesson passes.
-
-testkit::lesson_tests!(lesson_released::ENTRY);
