@@ -33,7 +33,7 @@ fn placement(scheme: Scheme) -> Placement {
 /// From the bytes of a key to its node.
 #[divan::bench(args = ["modulo", "ring", "jump", "maglev"], sample_count = 50)]
 fn lookup(bencher: Bencher, name: &str) {
-    let known = Scheme::ALL.into_iter().find(|scheme| scheme.name() == name);
+    let known = Scheme::BY_HASH.into_iter().find(|scheme| scheme.name() == name);
     let placement = placement(known.expect("the list above names schemes"));
     let keys = keys();
     bencher.counter(ItemsCount::new(KEYS)).bench_local(|| {

@@ -101,7 +101,7 @@ fn print(
     let (graded, scale) = (checked.iter().zip(&marks.findings), args.max.map(|_| Scale::new(args.max)));
     match (args.marks, args.json) {
         (true, true) => output.json(&with_programs(marks::as_json(marks, scale.as_ref())))?,
-        (true, false) => output.text(&marks.csv_with(scale.as_ref()))?,
+        (true, false) => output.text(&marks.csv(scale.as_ref()))?,
         (false, true) => output.json(&with_programs(json!({
             "engine": ENGINE_VERSION,
             "solved": marks.findings.iter().filter(|it| it.is_solved).count(),

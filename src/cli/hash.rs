@@ -195,9 +195,9 @@ fn scheme(name: &str) -> Result<Option<Scheme>, Failure> {
     if name == KETAMA {
         return Ok(None);
     }
-    let known = Scheme::ALL.into_iter().find(|scheme| scheme.name() == name);
+    let known = Scheme::BY_HASH.into_iter().find(|scheme| scheme.name() == name);
     known.map(Some).ok_or_else(|| {
-        let names = Scheme::ALL.map(Scheme::name).into_iter().chain([KETAMA]);
+        let names = Scheme::BY_HASH.map(Scheme::name).into_iter().chain([KETAMA]);
         let hint = hint(name, &names.collect::<Vec<_>>());
         Failure::Input(say!("there is no scheme `{name}`; {hint}", "没有 `{name}` 这种方案；{hint}"))
     })

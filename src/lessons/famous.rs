@@ -19,7 +19,7 @@ pub struct Famous {
 
 /// The failures, the oldest first.
 #[rustfmt::skip]
-pub static FAMOUS: [Famous; 12] = [
+pub static FAMOUS: &[Famous] = &[
     Famous {
         lesson: "consistent-hashing",
         show: "mistake.modulo-is-fine",
@@ -140,12 +140,6 @@ pub static FAMOUS: [Famous; 12] = [
         ),
         source: ("seaweedfs/raft #9", "https://github.com/seaweedfs/raft/pull/9"),
     },
-];
-
-/// Further failures. The length of [`FAMOUS`] is part of its released type.
-#[rustfmt::skip]
-#[doc(hidden)]
-pub static MORE_FAMOUS: &[Famous] = &[
     Famous {
         lesson: "isolation",
         show: "variant.no-conflict-check",

@@ -14,7 +14,7 @@ pub(crate) mod search;
 
 pub use compare::{Compared, Comparison, Side};
 pub use comparisons::COMPARISONS;
-pub use famous::{FAMOUS, Famous, MORE_FAMOUS};
+pub use famous::{FAMOUS, Famous};
 pub use kit::entry::*;
 pub use kit::session::Story;
 

@@ -8,7 +8,7 @@ use super::browser::settings::{Prefs, Settings, use_prefs};
 use super::browser::site_url;
 use super::lesson_page::actions_chunk::ACTIONS_SLOT;
 use super::lesson_page::{LessonPage, autoplays, needs_links};
-use super::model::route::{DESIGN, LessonRoute, Page, Route, asks_challenges, asks_designer, asks_my_story, only_lang};
+use super::model::route::{DESIGN, LessonRoute, Page, Route, only_lang};
 use super::pages::PageLoader;
 use super::pages::challenges::CHALLENGES_SLOT;
 use super::pages::designer::DESIGNER_SLOT;
@@ -52,13 +52,9 @@ pub fn App() -> Html {
     let page = match route {
         _ if detour.is_some() => Html::default(),
         Route::Home => html! { <ChunkPage chunk={Chunk::Home} /> },
-        Route::Lesson(_) if asks_designer(&hash) => {
-            html! { <ChunkPage key="designer" chunk={chunks::DESIGNER_CHUNK} /> }
-        }
-        Route::NotFound if asks_my_story(&hash) => html! { <ChunkPage key={visit} chunk={chunks::STORY_CHUNK} /> },
-        Route::NotFound if asks_challenges(&hash) => {
-            html! { <ChunkPage key={visit} chunk={chunks::CHALLENGES_CHUNK} /> }
-        }
+        Route::Designer(_) => html! { <ChunkPage key="designer" chunk={Chunk::Designer} /> },
+        Route::MyStory => html! { <ChunkPage key={visit} chunk={Chunk::Story} /> },
+        Route::Challenges => html! { <ChunkPage key={visit} chunk={Chunk::Challenges} /> },
         Route::Lesson(route) if chunks::opener(&route.id).is_some() => {
             // Each navigation opens a new run, so the key makes Yew mount a new page.
             html! { <OneLesson key={visit} {route} /> }
@@ -82,15 +78,15 @@ fn ChunkPage(props: &ChunkPageProps) -> Html {
     let lang = use_prefs().lang();
     let placeholder = use_chunks(match props.chunk {
         Chunk::Home => &[Chunk::Home],
-        chunks::STORY_CHUNK => &[chunks::STORY_CHUNK, Chunk::Actions, Chunk::Tools],
-        chunks::CHALLENGES_CHUNK => &[chunks::CHALLENGES_CHUNK],
-        _ => &[Chunk::Lesson(DESIGN), chunks::DESIGNER_CHUNK, Chunk::Actions],
+        Chunk::Story => &[Chunk::Story, Chunk::Actions, Chunk::Tools],
+        Chunk::Challenges => &[Chunk::Challenges],
+        _ => &[Chunk::Lesson(DESIGN), Chunk::Designer, Chunk::Actions],
     });
     let page = match props.chunk {
         _ if placeholder.is_some() => None,
         Chunk::Home => HOME_SLOT.get().map(|home| (home.page)(lang)),
-        chunks::STORY_CHUNK => STORY_SLOT.get().map(|story| (story.page)()),
-        chunks::CHALLENGES_CHUNK => CHALLENGES_SLOT.get().map(|challenges| (challenges.page)()),
+        Chunk::Story => STORY_SLOT.get().map(|story| (story.page)()),
+        Chunk::Challenges => CHALLENGES_SLOT.get().map(|challenges| (challenges.page)()),
         _ => DESIGNER_SLOT.get().map(|designer| (designer.page)()),
     };
     page.unwrap_or_else(|| html! { <Shell class="page">{ placeholder.unwrap_or_default() }</Shell> })
@@ -107,7 +103,7 @@ struct OneLessonProps {
 #[component]
 fn OneLesson(props: &OneLessonProps) -> Html {
     let route = props.route.clone();
-    let mut needed: Vec<Chunk> = chunks::opener(&route.id).map(Chunk::Lesson).into_iter().collect();
+    let mut needed: Vec<Chunk> = chunks::opener(&route.id).into_iter().collect();
     let with_links = needs_links(&route);
     needed.extend(with_links.then_some(Chunk::Links));
     // Decided at the first render only, so that saving the run after the reader acts cannot swap the page.
@@ -160,9 +156,9 @@ fn use_hash() -> (AttrValue, usize) {
 #[hook]
 fn use_language_of(route: &Route, settings: &UseStateHandle<Settings>) {
     let asked = match route {
-        Route::Lesson(route) => route.lang,
+        Route::Lesson(route) | Route::Designer(route) => route.lang,
         Route::Page(Page::Course | Page::Tasks, course) => only_lang(course),
-        Route::NotFound => only_lang(&site_url::asked()),
+        Route::MyStory | Route::Challenges | Route::NotFound => only_lang(&site_url::asked()),
         Route::Home | Route::Page(..) => None,
     };
     let settings = settings.clone();
@@ -187,14 +183,14 @@ fn title(route: &Route, settings: Settings) -> String {
                 None => format!("{page} · {name}"),
             }
         }
-        Route::Lesson(route) => match find_lesson(&route.id) {
+        Route::Lesson(route) | Route::Designer(route) => match find_lesson(&route.id) {
             Some(about) => format!("{} · {name}", about.title.get(settings.lang)),
             // The workshop sets its own title.
             None if route.id == workshop::ID => name.to_owned(),
             None => format!("{} · {name}", strings.not_found_title),
         },
-        Route::NotFound if asks_my_story(&site_url::asked()) => format!("{} · {name}", strings.story),
-        Route::NotFound if asks_challenges(&site_url::asked()) => format!("{} · {name}", strings.bar_challenges),
+        Route::MyStory => format!("{} · {name}", strings.story),
+        Route::Challenges => format!("{} · {name}", strings.bar_challenges),
         Route::NotFound => format!("{} · {name}", strings.not_found_title),
     }
 }

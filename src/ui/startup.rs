@@ -11,7 +11,7 @@ use super::browser::site_url;
 use super::browser::texts;
 use super::lesson_page::prepared::prepare;
 use super::lesson_page::{autoplays, needs_links};
-use super::model::route::{Route, asks_challenges, asks_designer};
+use super::model::route::Route;
 use super::pages::home::FIRST;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
@@ -41,12 +41,10 @@ pub fn begin() {
 
 /// Fetches the chunks and the prose that the URL's page needs first. Returns the lesson that will autoplay, if any.
 async fn fetch_initial_content() -> Option<&'static str> {
-    let hash = site_url::asked();
-    match Route::parse(&hash) {
-        _ if asks_designer(&hash) => None,
+    match Route::parse(&site_url::asked()) {
         // Only the first challenge has a pre-rendered page.
-        _ if asks_challenges(&hash) && site_url::is_prerendered() => {
-            fetch_all(&[chunks::CHALLENGES_CHUNK, Chunk::Lesson(FIRST)]).await.ok().and(None)
+        Route::Challenges if site_url::is_prerendered() => {
+            fetch_all(&[Chunk::Challenges, Chunk::Lesson(FIRST)]).await.ok().and(None)
         }
         Route::Home => {
             fetch_all(&[Chunk::Home, Chunk::Lesson(FIRST)]).await.ok()?;
@@ -69,6 +67,6 @@ async fn fetch_initial_content() -> Option<&'static str> {
             texts::fetch(id, route.lang.unwrap_or(settings.lang), false).await;
             is_autoplay.then_some(id)
         }
-        Route::Page(..) | Route::NotFound => None,
+        Route::Page(..) | Route::Designer(_) | Route::MyStory | Route::Challenges | Route::NotFound => None,
     }
 }

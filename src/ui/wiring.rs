@@ -3,10 +3,7 @@
 //! A chunk exports a table of functions. Loading it stores that table in a *slot*: a static that is declared beside the
 //! code that calls the functions, so that no layer imports a later one. `wear` adds a chunk's CSS to the document.
 
-use super::browser::chunks::{
-    self, CHALLENGES_CHUNK, CLASS_CHUNK, Chunk, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK,
-    TOPICS_CHUNK, WORKSHOP_CHUNK,
-};
+use super::browser::chunks::{self, Chunk};
 use super::browser::sheet::wear;
 use super::column;
 use super::column::practice::{PRACTICE, PRACTICE_SLOT, PracticeParts};
@@ -131,14 +128,14 @@ async fn load(chunk: Chunk) -> Result<(), Missing> {
         Chunk::Panels => wear(fill_panels(fetch_panels().await?).style),
         Chunk::Actions => wear(fill_actions(fetch_actions().await?).style),
         Chunk::Home => home::HOME_SLOT.fill(fetch_home().await?),
-        CLASS_CHUNK => fill_class(fetch_class().await?),
-        WORKSHOP_CHUNK => fill_workshop(fetch_workshop().await?),
-        DESIGNER_CHUNK => fill_designer(fetch_designer().await?),
-        PRACTICE_CHUNK => PRACTICE_SLOT.fill(fetch_practice().await?),
-        READING_CHUNK => READING_SLOT.fill(fetch_reading().await?),
-        CHALLENGES_CHUNK => CHALLENGES_SLOT.fill(fetch_challenges().await?),
-        TOPICS_CHUNK => TOPICS_SLOT.fill(fetch_topics().await?),
-        STORY_CHUNK => fill_story(fetch_story().await?),
+        Chunk::Class => fill_class(fetch_class().await?),
+        Chunk::Workshop => fill_workshop(fetch_workshop().await?),
+        Chunk::Designer => fill_designer(fetch_designer().await?),
+        Chunk::Practice => PRACTICE_SLOT.fill(fetch_practice().await?),
+        Chunk::Reading => READING_SLOT.fill(fetch_reading().await?),
+        Chunk::Challenges => CHALLENGES_SLOT.fill(fetch_challenges().await?),
+        Chunk::Topics => TOPICS_SLOT.fill(fetch_topics().await?),
+        Chunk::Story => fill_story(fetch_story().await?),
         Chunk::Lesson(_) | Chunk::Whole(_) | Chunk::Links => return Err(Missing),
     }
     Ok(())

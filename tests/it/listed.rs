@@ -5,7 +5,7 @@ use netsplit::session::Params;
 
 #[test]
 fn every_famous_failure_has_its_run() {
-    for famous in lessons::FAMOUS.iter().chain(lessons::MORE_FAMOUS) {
+    for famous in lessons::FAMOUS.iter() {
         let entry = lessons::find(famous.lesson).expect("the lesson is there");
         let stored = (entry.stored)();
         let is_there = stored.iter().any(|run| run.name == famous.show);

@@ -1,7 +1,7 @@
 //! The checklist of a task's conditions, which the page updates while the run plays.
 
 use crate::free_play::{act, assert_contains_in_order, open, raft_with_leader, wait};
-use kit::entry::living_run_with;
+use kit::entry::living_run;
 use kit::session::Playable;
 use netsplit::i18n::Lang;
 use netsplit::lessons;
@@ -39,7 +39,7 @@ fn a_task_that_is_to_show_something_does_not_call_it_broken() {
 fn requests_in_the_background_are_no_fault_of_the_learner() {
     let mut tried = 0;
     for entry in lessons::all() {
-        let mut run = living_run_with(entry, entry.first_params(), 1, true).expect("it opens");
+        let mut run = living_run(entry, entry.first_params(), 1, true).expect("it opens");
         wait(&mut *run, 6_000);
         run.inject(Input::StopSchedules).expect("it is possible");
         for task in run.tasks() {

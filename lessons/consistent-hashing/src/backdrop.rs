@@ -240,7 +240,7 @@ pub fn backdrop(world: &World<Ch>, census: &Census, lang: Lang) -> Backdrop {
     let middle = close_up(world, &change, lang);
     marks.extend(middle.unwrap_or_else(|| in_the_middle(&summary(world, census, &change, lang))));
     let view = |(scheme, count): (Scheme, &Count)| view(config, &change, scheme, count, lang);
-    Backdrop { marks: marks.into(), views: Scheme::ALL.into_iter().zip(&counts).map(view).collect() }
+    Backdrop { marks: marks.into(), views: Scheme::BY_HASH.into_iter().zip(&counts).map(view).collect() }
 }
 
 fn leaver(change: &Change) -> Option<NodeId> {
@@ -354,6 +354,7 @@ pub fn scheme_name(scheme: Scheme, lang: Lang) -> String {
         Scheme::Rendezvous => say("rendezvous", "会合"),
         Scheme::Jump => say("jump", "跳跃"),
         Scheme::Maglev => say("maglev", "Maglev"),
+        Scheme::KeyRange => say("range", "范围"),
     } }
 }
 

@@ -160,9 +160,9 @@ impl Census {
         })
     }
 
-    /// How each scheme distributes the keys, in the order of [`Scheme::ALL`].
+    /// How each scheme distributes the keys, in the order of [`Scheme::BY_HASH`].
     pub fn counts(&self, config: &Ch, change: &Change) -> Vec<Count> {
-        Scheme::ALL.iter().map(|scheme| self.count(config, *scheme, change)).collect()
+        Scheme::BY_HASH.iter().map(|scheme| self.count(config, *scheme, change)).collect()
     }
 
     /// How a scheme distributes the keys.
@@ -224,7 +224,7 @@ mod tests {
     #[test]
     fn every_key_is_counted_once_and_few_move_but_under_modulo() {
         let (census, config) = (Census::default(), Ch::new(5));
-        for scheme in Scheme::ALL {
+        for scheme in Scheme::BY_HASH {
             let count = census.count(&config, scheme, &change(5, 6));
             assert_eq!(count.loads.iter().sum::<u32>(), KEYS);
             let share = f64::from(count.moved) / f64::from(KEYS);

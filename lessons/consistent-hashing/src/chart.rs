@@ -44,7 +44,8 @@ fn members(mask: u32) -> Vec<NodeId> {
 /// move.
 pub fn chart(world: &World<Ch>, past: &Past<'_>, census: &Census, lang: Lang) -> Option<Chart> {
     let config = world.protocol();
-    if is_idea(config) || config.is_by_key_range() || config.replicas == 1 && config.scheme == Scheme::Ring {
+    let has_single_copies = config.replicas == 1 && matches!(config.scheme, Scheme::Ring | Scheme::KeyRange);
+    if is_idea(config) || config.is_by_key_range() || has_single_copies {
         return None;
     }
     let latest_change = latest_change(world, past);
@@ -54,7 +55,7 @@ pub fn chart(world: &World<Ch>, past: &Past<'_>, census: &Census, lang: Lang) ->
             let moved = counts.iter().map(|count| f64::from(count.moved) * done);
             moved.collect()
         }
-        None => vec![0.0; Scheme::ALL.len()],
+        None => vec![0.0; Scheme::BY_HASH.len()],
     };
     let bar = |(scheme, moved): (Scheme, f64)| ChartBar {
         label: scheme_name(scheme, lang),
@@ -63,7 +64,7 @@ pub fn chart(world: &World<Ch>, past: &Past<'_>, census: &Census, lang: Lang) ->
         own: scheme == config.scheme_used(),
     };
     let is_shown = |(it, _): &(Scheme, f64)| [Scheme::Modulo, Scheme::Ring, config.scheme_used()].contains(it);
-    let bars: Vec<ChartBar> = Scheme::ALL.into_iter().zip(moved).filter(is_shown).map(bar).collect();
+    let bars: Vec<ChartBar> = Scheme::BY_HASH.into_iter().zip(moved).filter(is_shown).map(bar).collect();
     let title = title(latest_change.and_then(|(change, _)| change.joiner_or_leaver()), lang);
     let bar_texts = bars.iter().map(|bar| format!("{} {}", bar.label, bar.value));
     let bar_texts = bar_texts.collect::<Vec<_>>().join(lang.pick(", ", "，"));

@@ -163,7 +163,7 @@ fn repeated_write(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<Conclusion> {
                 repeat = repeat.or(Some((record.id, *from)));
             }
             Message::Done(_, Reply::Written(written, second)) if written == key && second.counter > first.counter => {
-                if !world.protocol().is_before_third_edition() {
+                if !world.protocol().edition.is_before(3) {
                     return None;
                 }
                 let (repeat, sender) = repeat?;
@@ -175,7 +175,7 @@ fn repeated_write(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<Conclusion> {
                 );
                 return Some(Conclusion::new(sentence, &[repeat, record.id]));
             }
-            Message::Done(_, second) if second == *answer && !world.protocol().is_before_third_edition() => {
+            Message::Done(_, second) if second == *answer && !world.protocol().edition.is_before(3) => {
                 let Some((repeat, sender)) = repeat else { continue };
                 let sentence = say!(
                     lang,

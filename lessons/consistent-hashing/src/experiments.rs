@@ -31,7 +31,7 @@ static SHARE_PARAMS: [Param; 1] = [Param {
     default: 50,
 }];
 
-// The series of `hashing-join` are in the order of `Scheme::ALL`.
+// The series of `hashing-join` are in the order of `Scheme::BY_HASH`.
 const MODULO: usize = 0;
 const RING: usize = 1;
 /// The only series of `hashing-shares`.
@@ -46,7 +46,7 @@ pub static EXPERIMENTS: [Experiment; 2] = [
         y: Axis { label: Text::new("Share of keys that move", "被移动的键所占比例"), unit: "", log: false },
         params: &JOIN_PARAMS,
         points: |_| vec![1.0, 2.0, 4.0, 8.0, 16.0, 32.0, 64.0],
-        series: |_| Scheme::ALL.map(series).into(),
+        series: |_| Scheme::BY_HASH.map(series).into(),
         trial: join_trial,
         summary: Summary::Mean,
         theory: &[
@@ -96,6 +96,7 @@ fn series(scheme: Scheme) -> Series {
         Scheme::Rendezvous => (Text::new("rendezvous", "会合哈希"), 4),
         Scheme::Jump => (Text::new("jump", "跳跃哈希"), 5),
         Scheme::Maglev => (Text::new("Maglev", "Maglev"), 7),
+        Scheme::KeyRange => (Text::new("key ranges", "键范围"), 6),
     };
     Series { label, tint: Tint(tint) }
 }
@@ -108,7 +109,7 @@ fn names(count: usize, seed: u64) -> Vec<String> {
 /// Places the same keys on N nodes and on N + 1: the share that got another node.
 fn join_trial(params: &Params, series: usize, nodes: f64, seed: u64) -> Option<f64> {
     let chosen = params.of(&JOIN_PARAMS);
-    let scheme = *Scheme::ALL.get(series)?;
+    let scheme = *Scheme::BY_HASH.get(series)?;
     let keys = chosen.get("keys");
     let settings = Settings {
         vnodes: u32::try_from(chosen.get("vnodes")).unwrap_or(1),

@@ -131,7 +131,7 @@ pub fn keys(world: &World<Ch>) -> Vec<(Key, bool)> {
 /// The percentage of the ring that each member owns; nothing where keys are placed without the ring.
 pub fn shares(world: &World<Ch>) -> Vec<(NodeId, u32)> {
     let config = world.protocol();
-    let ring = ring_now(world).filter(|_| config.is_on_ring());
+    let ring = ring_now(world).filter(|_| config.scheme_used() == Scheme::Ring);
     let members = ring.map_or(&[][..], |ring| &ring.members.nodes);
     let shares = ring_of(config, members).shares_ppm();
     let percent = shares.into_iter().map(|ppm| (ppm + 5_000) / 10_000);

@@ -50,9 +50,9 @@ impl Claims for HashingLesson {
         let scheme = config.scheme;
         let mut all = properties();
         all.retain(|watch| match watch.id {
-            "affected-arcs" => matches!(scheme, Scheme::Ring | Scheme::Rendezvous | Scheme::Modulo),
+            "affected-arcs" => matches!(scheme, Scheme::Ring | Scheme::Rendezvous | Scheme::Modulo | Scheme::KeyRange),
             "bound" => scheme == Scheme::Bounded,
-            "balance" => scheme == Scheme::Ring && !config.is_by_key_range(),
+            "balance" => matches!(scheme, Scheme::Ring | Scheme::KeyRange) && !config.is_by_key_range(),
             _ => true,
         });
         all

@@ -189,17 +189,9 @@ impl Lesson for HashingLesson {
 
     fn protocol(params: &Params) -> Ch {
         let chosen = params.of(&PARAMS);
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.is_first_edition(&PARAMS) {
-            variants = variants.and(Variant::FirstEdition.into());
-        }
-        if params.edition(&PARAMS) < 3 {
-            variants = variants.and(crate::protocol::BEFORE_THIRD_EDITION);
-        }
-        if has(params, RANGE) {
-            variants = variants.and(crate::protocol::BY_KEY_RANGE);
-        }
-        let base = Ch { client_period: chosen.ms("ask_every_ms"), variants, ..Ch::new(chosen.count("nodes")) };
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
+        let edition = params.edition(&PARAMS);
+        let base = Ch { client_period: chosen.ms("ask_every_ms"), variants, edition, ..Ch::new(chosen.count("nodes")) };
         if has(params, IDEA) {
             return idea::system(base);
         }
@@ -211,7 +203,7 @@ impl Lesson for HashingLesson {
         Ch {
             clients: chosen.count("clients"),
             replicas: chosen.count("replicas"),
-            scheme: if has(params, RANGE) { Scheme::Ring } else { chosen.place("scheme", &Scheme::ALL) },
+            scheme: if has(params, RANGE) { Scheme::KeyRange } else { chosen.place("scheme", &Scheme::BY_HASH) },
             settings,
             ..base
         }

@@ -16,6 +16,7 @@ use super::idea::is_idea;
 use super::properties::{committed, ring_now};
 use super::view::FOLLOWED;
 use super::{Ch, HashingLesson, experiments, outlook, tasks};
+use crate::protocol::placement::Scheme;
 use crate::protocol::{Key, Message, Node, Note, Op, Request, View, node_label};
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, Micros, NodeId, Record, World};
@@ -241,7 +242,7 @@ fn members_or_nobody(world: &World<Ch>) -> Vec<Text> {
 fn unsettled(world: &World<Ch>, lang: Lang) -> Option<Outcome> {
     Some(Outcome::neutral(match Change::of(world) {
         None => say!(lang, "the router knows no nodes", "路由器不知道任何节点"),
-        Some(change) if change.real && !world.protocol().is_on_ring() => {
+        Some(change) if change.real && world.protocol().scheme_used() != Scheme::Ring => {
             say!(lang, "the new placement still waits for its keys", "新的分配仍在等待键迁移完成")
         }
         Some(change) if change.real => say!(lang, "the new ring still waits for its keys", "新的环仍在等待键迁移完成"),

@@ -130,7 +130,7 @@ static PARAMS: [Param; 19] = [
         label: ("Decommissioned nodes", "退役节点数"),
         help: ("They hand their blocks over to other nodes.", "它们把数据块移交给其他节点。")),
     param!("rule", built of RULES),
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "Edition 1 counts dead racks too, and ignores the rack of a copy's source.",
             "第 1 版把已死亡的机架也计算在内，且不考虑复制源所在的机架。",
@@ -201,9 +201,7 @@ impl Lesson for This {
             hdfs.preload(NodeId(file % hdfs.name_node().0), &mut random);
         }
         hdfs.variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.is_first_edition(&PARAMS) {
-            hdfs.variants = hdfs.variants.and(Variant::FirstEdition.into());
-        }
+        hdfs.edition = params.edition(&PARAMS);
         hdfs
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

@@ -2,7 +2,7 @@
 
 use super::HeartbeatLesson;
 use super::HeartbeatLesson as This;
-use crate::protocol::{Accrual, Distribution, FIRST_EDITION, Heartbeat, Swim, Variant};
+use crate::protocol::{Accrual, Distribution, Heartbeat, Swim, Variant};
 use crate::{view, words};
 use engine::i18n::Text;
 use engine::sim::{Latency, Micros, WorldConfig};
@@ -218,7 +218,7 @@ pub static PARAMS: [Param; 22] = [
             "A round visits every member once. Random choices can miss a member for a long time.",
             "每一轮把所有成员各探测一次；随机选择则可能长时间漏掉某个成员。",
         )),
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "In edition 1, an old answer can end a new order or a suspicion, and φ can learn from the monitor's own pause.",
             "在第 1 版中，旧的答复可能终止新的命令或解除怀疑，φ 也可能从监控器自己的停顿中学习。",
@@ -276,10 +276,7 @@ impl Lesson for HeartbeatLesson {
         if let Some(swim) = swim(params) {
             return swim.into();
         }
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.is_first_edition(&PARAMS) {
-            variants = variants.and(FIRST_EDITION);
-        }
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         Heartbeat {
             servers: chosen.count("nodes").min(12),
             monitors: chosen.count("monitors"),
@@ -294,6 +291,7 @@ impl Lesson for HeartbeatLesson {
             }),
             acts: chosen.is_on("act"),
             variants,
+            edition: params.edition(&PARAMS),
         }
     }
     fn roles(params: &Params) -> &'static [Role] {

@@ -193,7 +193,7 @@ pub static PARAMS: [Param; 28] = [
         label: ("Shape of slow start", "慢启动曲线"),
         help: ("100 % is linear; larger values rise earlier.", "100% 为线性，数值越大，前期上升越快。")),
     param!("rule", built of RULES),
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "In edition 1, round robin starts over whenever the candidates change.",
             "在第 1 版中，候选服务器一变，轮询就从头开始。",
@@ -233,10 +233,7 @@ impl Lesson for This {
         let count = |key| chosen.count(key);
         let number = |key| chosen.number(key);
         let check = chosen.place("check", &Check::ALL);
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.is_first_edition(&PARAMS) {
-            variants = variants.and(Variant::StartsOver.into());
-        }
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         Balancing {
             servers: count("nodes"),
             balancers: count("balancers"),
@@ -264,6 +261,7 @@ impl Lesson for This {
             aggression_pct: count("aggression_pct"),
             report: chosen.ms("report_ms"),
             variants,
+            edition: params.edition(&PARAMS),
         }
     }
 

@@ -176,10 +176,7 @@ impl Lesson for This {
 
     fn protocol(params: &Params) -> Locks {
         let chosen = params.of(&PARAMS);
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.edition(&PARAMS) < 3 {
-            variants = variants.and(crate::protocol::DRIFT_RESCALES_SLOWNESS);
-        }
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         let ms = |key| chosen.ms(key);
         let mode = chosen.place("mode", &[Mode::Lease, Mode::Queue, Mode::Redlock]);
         let usual = Locks::new(mode, chosen.count("workers"));
@@ -197,7 +194,7 @@ impl Lesson for This {
             checks: chosen.is_on("check"),
             herd: chosen.place("watch", &[false, true]),
             variants,
-            first_edition: params.is_first_edition(&PARAMS),
+            edition: params.edition(&PARAMS),
             ..usual
         }
     }

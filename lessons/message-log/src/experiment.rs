@@ -3,6 +3,7 @@
 use crate::cluster::{B1, World, is_kept, producer, view};
 use crate::protocol::{MessageLog, Request, Variant};
 use engine::i18n::Text;
+use engine::protocols::Edition;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, Random, WorldConfig};
 use kit::ask;
 use kit::scene::Tint;
@@ -50,7 +51,7 @@ pub static EXPERIMENTS: [Experiment; 1] = [Experiment {
 /// The record is sent at a random time, and survives if the next leader's fetch comes before the crash.
 fn is_confirmed_and_lost(_: &Params, series: usize, crash_after_ms: f64, seed: u64) -> Option<f64> {
     let protocol = MessageLog {
-        is_first_edition: false,
+        edition: Edition::NEWEST,
         brokers: 3,
         consumers: 0,
         min_in_sync: 2,

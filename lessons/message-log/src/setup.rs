@@ -114,7 +114,7 @@ static PARAMS: [Param; 9] = [
         )),
     param!(latency 1..=40, default: 40),
     param!("rule", built of RULES),
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "In edition 1, a late fetch can bring a broker that has lost its disk back into the in-sync set.",
             "在第 1 版中，迟到的拉取可能让丢失了磁盘的代理重新加入同步集合。",
@@ -147,7 +147,7 @@ impl Lesson for This {
             min_in_sync: brokers.min(chosen.count("min_insync")).into(),
             timeout: chosen.ms("timeout_ms"),
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
-            is_first_edition: params.is_first_edition(&PARAMS),
+            edition: params.edition(&PARAMS),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

@@ -2,7 +2,7 @@
 
 use super::MonitoringLesson;
 use super::MonitoringLesson as This;
-use crate::protocol::{Disks, FIRST_EDITION, Monitoring, Variant};
+use crate::protocol::{Disks, Monitoring, Variant};
 use crate::{view, words};
 use engine::i18n::Text;
 use engine::sim::{Micros, WorldConfig};
@@ -176,7 +176,7 @@ pub static PARAMS: [Param; 16] = [
             "服务器所报告的磁盘用量的标准差。超过每秒增长量的三分之一时，“磁盘写满，事先有预警”不再适用。",
         )),
     GUARD,
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "In edition 1, an old sample, a gap between samples or a restarted counter can end an alert.",
             "在第 1 版中，过时的样本、样本之间的空缺或重新开始的计数器都可能解除告警。",
@@ -225,10 +225,7 @@ impl Lesson for MonitoringLesson {
     fn protocol(params: &Params) -> Monitoring {
         let chosen = params.of(&PARAMS);
         let budget_ppm = chosen.place("slo", &BUDGETS_PPM);
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.is_first_edition(&PARAMS) {
-            variants = variants.and(FIRST_EDITION);
-        }
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         Monitoring {
             servers: chosen.count("nodes"),
             ask_every: chosen.ms("ask_ms"),
@@ -244,6 +241,7 @@ impl Lesson for MonitoringLesson {
             pending_for: chosen.ms("for_ms"),
             is_eager: false,
             variants,
+            edition: params.edition(&PARAMS),
         }
     }
     /// Settings and variants about error budgets, disks or trends are offered only in runs that have those.

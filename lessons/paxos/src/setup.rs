@@ -172,7 +172,7 @@ pub static PARAMS: [Param; 15] = [
             "Chooses the cards and the questions for one value. The machines behave the same.",
             "只决定选定一个值时的卡片和问题，机器的行为不变。",
         )),
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "In edition 1, the task with eight abandoned ballots may also count those that came after a value was chosen.",
             "在第 1 版中，要求放弃八个提案的任务可能把值被选定之后放弃的提案也算在内。",

@@ -57,7 +57,8 @@ impl Teaching for PaxosLesson {
         super::published::runs()
     }
     fn released_goal(task: &str, params: &kit::session::Params) -> Option<engine::checks::Watch<Paxos>> {
-        (task == "duel" && params.is_first_edition(&crate::setup::PARAMS)).then(|| crate::tasks::released::duel().goal)
+        (task == "duel" && params.edition(&crate::setup::PARAMS).is_first())
+            .then(|| crate::tasks::released::duel().goal)
     }
     fn requests(world: &World<Paxos>) -> Vec<(NodeId, Request)> {
         let paxos = world.protocol();

@@ -171,7 +171,7 @@ pub static PARAMS: [Param; 18] = [
         default: "disk",
         label: ("Servers keep the view", "服务器把视图保存在"),
         help: ("A server that forgets the view cannot refuse an old primary.", "忘记视图的服务器无法拒绝旧的主节点。")),
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "In edition 1, the view service recognises a new disk only while it is empty.",
             "在第 1 版中，视图服务只在新磁盘还空着时才认得出它。",
@@ -213,10 +213,7 @@ impl Lesson for PrimaryBackupLesson {
         let mode = chosen.place("mode", &[Mode::Pair, Mode::Chain]);
         let members = chosen.count("servers");
         let waits = [Wait::All, Wait::AtMost(chosen.ms("wait_max_ms")), Wait::None];
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.is_first_edition(&PARAMS) {
-            variants = variants.and(Variant::NoDiskIdentity.into());
-        }
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         let server = PrimaryBackup {
             members,
             wait: chosen.place("wait", &waits),
@@ -229,6 +226,7 @@ impl Lesson for PrimaryBackupLesson {
             restores: chosen.get("log_keeps") == RESTORES_SERVERS,
             forgets_view: chosen.is_on("view_in"),
             variants,
+            edition: params.edition(&PARAMS),
             ..PrimaryBackup::new(mode, members + chosen.count("spares"))
         };
         Served { period: chosen.ms("write_every_ms"), ..Served::new(server, chosen.count("clients")) }

@@ -8,9 +8,10 @@
 
 use crate::RaftLesson;
 use crate::outlook::{Reach, best_candidate, best_connected, outlook};
-use crate::protocol::{FIRST_EDITION, Message, Note, Raft, Reply};
+use crate::protocol::{Message, Note, Raft, Reply, Variant};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
+use engine::protocols::variants::Variants;
 use engine::sim::{Input, LossReason, NodeId, RecordId, What};
 use kit::session::playground::Played;
 use kit::session::{Aftermath, Conclusion};
@@ -165,7 +166,8 @@ fn explain_repeated_request(aftermath: &Aftermath<Raft>, leader: NodeId, lang: L
 fn explain_replaced_entry(aftermath: &Aftermath<Raft>, leader: NodeId, lang: Lang) -> Option<Conclusion> {
     let world = aftermath.world;
     // A broken rule or a lost disk can undo a committed entry too.
-    if !FIRST_EDITION.contains(world.protocol().variants) || world.last_data_loss().is_some() {
+    let has_sound_log = [Variants::NONE, Variant::OldRoundCounted.into()].contains(&world.protocol().variants);
+    if !has_sound_log || world.last_data_loss().is_some() {
         return None;
     }
     let mut sentence = None;

@@ -2,7 +2,7 @@
 
 use super::RaftLesson;
 use super::RaftLesson as This;
-use crate::protocol::{FIRST_EDITION, OLD_ROUND_COUNTED, Raft, Reads, Variant};
+use crate::protocol::{Raft, Reads, Variant};
 use crate::{view, words};
 use engine::i18n::Text;
 use engine::sim::{Micros, WorldConfig};
@@ -150,8 +150,7 @@ broken! {
         example_settings: ["nodes" = 3, "write_every_ms" = 0],
         example_seed: 1,
     }
-    // `protocol` adds this variant's spare bit.
-    Variant::None => {
+    Variant::OldRoundCounted => {
         id: "old-round-counted",
         label: ("Counts an earlier term's round", "把旧任期的心跳轮次也计入"),
         settings: ["reads" = "index"],
@@ -268,7 +267,7 @@ pub static PARAMS: [Param; 16] = [
         default: "usual",
         label: ("Story", "故事"),
         help: ("Chooses the cards and the questions. The cluster is the same.", "只决定卡片和问题，集群不变。")),
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "In edition 1, a very late heartbeat can cause a stale read, and a distant spare may never join while clients write.",
             "在第 1 版中，一条来得很晚的心跳可能导致读到旧值；客户端持续写入时，较远的备用服务器可能始终无法加入。",
@@ -277,7 +276,7 @@ pub static PARAMS: [Param; 16] = [
 
 /// Whether the variant is `old-round-counted`.
 pub fn counts_old_rounds(params: &Params) -> bool {
-    params.broken_variant(&PARAMS).is_some_and(|variant| variant.name == "old-round-counted")
+    params.place(&PARAMS, "variant", VARIANT_BY_CHOICE) == Variant::OldRoundCounted
 }
 
 /// The choices of the parameter `story`.
@@ -324,13 +323,7 @@ impl Lesson for RaftLesson {
     fn protocol(params: &Params) -> Raft {
         let chosen = params.of(&PARAMS);
         let min = chosen.ms("election_min_ms");
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if counts_old_rounds(params) {
-            variants = variants.and(OLD_ROUND_COUNTED);
-        }
-        if params.is_first_edition(&PARAMS) {
-            variants = variants.and(FIRST_EDITION);
-        }
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         Raft {
             election_timeout_min: min,
             election_timeout_max: min + chosen.ms("election_spread_ms"),
@@ -342,6 +335,7 @@ impl Lesson for RaftLesson {
             membership: chosen.is_on("membership"),
             snapshot_after: chosen.count("snapshot_after").into(),
             variants,
+            edition: params.edition(&PARAMS),
             ..Raft::new(chosen.count("nodes"), chosen.count("clients"))
         }
     }

@@ -73,8 +73,7 @@ broken! {
         example_settings: ["clients" = 1],
         example_seed: 4,
     }
-    // `protocol` adds this variant's spare bit.
-    Variant::None => {
+    Variant::KeyInMemory => {
         id: "key-in-memory",
         label: ("Keys only in memory", "幂等键只记在内存里"),
         settings: ["ask_every_ms" = 300],
@@ -120,16 +119,7 @@ impl Lesson for RetryLesson {
         let count = |key| chosen.count(key);
         let ms = |key| chosen.ms(key);
         let after_s = count("retry_after_s").into();
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.is_first_edition(&PARAMS) {
-            variants = variants.and(crate::protocol::FIRST_EDITION);
-        }
-        if params.edition(&PARAMS) < 3 {
-            variants = variants.and(crate::protocol::BEFORE_THIRD_EDITION);
-        }
-        if params.broken_variant(&PARAMS).is_some_and(|variant| variant.name == "key-in-memory") {
-            variants = variants.and(crate::protocol::KEY_IN_MEMORY);
-        }
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         Retry {
             clients: count("clients"),
             attempts_max: count("attempts").into(),
@@ -154,6 +144,7 @@ impl Lesson for RetryLesson {
             client_period: ms("ask_every_ms"),
             in_step: chosen.is_on("in_step"),
             variants,
+            edition: params.edition(&PARAMS),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

@@ -12,8 +12,7 @@ use super::setup::PARAMS;
 use super::{outlook, spans, words};
 use crate::protocol::policy::breaker::{Breaker, BreakerState};
 use crate::protocol::{
-    BACKUP, Budget, Client, Disk, FIRST_CLIENT, KEY_IN_MEMORY, LogEntry, Node, OPERATOR, Op, Retry, SERVICE, Service,
-    Stage,
+    BACKUP, Budget, Client, Disk, FIRST_CLIENT, LogEntry, Node, OPERATOR, Op, Retry, SERVICE, Service, Stage, Variant,
 };
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
@@ -240,7 +239,7 @@ fn service_rows(retry: &Retry, disk: &Disk, service: Option<&Service>, lang: Lan
     let mut rows =
         vec![stored("charges", "扣款次数", disk.charges), stored("charged amount", "扣款总额", disk.charged)];
     let key_count = disk.receipts.len() as u64;
-    match retry.variants.contains(KEY_IN_MEMORY) {
+    match retry.variants.has(Variant::KeyInMemory) {
         true => rows.extend(service.map(|_| counted("idempotency keys", "幂等键", key_count))),
         false => rows.push(stored("idempotency keys", "幂等键", key_count)),
     }

@@ -2,7 +2,7 @@
 
 use super::parts::{ROOT, S1, S2};
 use super::{SelfHealingLesson as This, view, words};
-use crate::protocol::{Backoff, FIRST_EDITION, Healing, Mode, Probing, Reconciling, Strategy, Tree, Variant};
+use crate::protocol::{Backoff, Healing, Mode, Probing, Reconciling, Strategy, Tree, Variant};
 use engine::i18n::Text;
 use engine::sim::{Micros, WorldConfig};
 use kit::session::{About, Lesson, Param, Params, Rows, Stage};
@@ -170,7 +170,7 @@ pub static PARAMS: [Param; 24] = [
         label: ("Silence allowed", "失联宽限期"),
         help: ("The value used is at least three resync periods.", "实际取值至少为重新同步周期的三倍。")),
     param!("rule", built of RULES),
-    param!(edition,
+    param!(edition, newest: 2,
         help: (
             "In edition 1, the kubelet overlooks an answer if its next probe is fired before the timeout.",
             "在第 1 版中，如果下次探测在超时之前被触发，kubelet 会漏掉已收到的答复。",
@@ -233,10 +233,7 @@ impl Lesson for This {
     fn protocol(params: &Params) -> Healing {
         let chosen = params.of(&PARAMS);
         let (mode, resync) = (mode(params), chosen.ms("resync_ms"));
-        let mut variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        if params.is_first_edition(&PARAMS) {
-            variants = variants.and(FIRST_EDITION);
-        }
+        let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         Healing {
             mode,
             // In the tree, the workers are the nodes before S1.
@@ -255,6 +252,7 @@ impl Lesson for This {
                 grace: seconds(params, "grace_s").max(Micros(3 * resync.0)),
             },
             variants,
+            edition: params.edition(&PARAMS),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

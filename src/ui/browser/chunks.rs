@@ -21,7 +21,7 @@ use yew::prelude::*;
 /// A part of the page that may still have to be fetched.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Chunk {
-    /// The code that opens the named lesson, or the workshop.
+    /// The code that opens the named lesson.
     Lesson(&'static str),
     /// The named lesson in full, as the lab needs it.
     Whole(&'static str),
@@ -39,33 +39,23 @@ pub enum Chunk {
     Home,
     /// The codec for run links. Every chunk except lessons, actions and the home page also loads it.
     Links,
+    /// Grading homework, and building course packages.
+    Class,
+    /// The workshop.
+    Workshop,
+    /// The page *Design a system*.
+    Designer,
+    /// The tab *Reading*.
+    Reading,
+    /// The tab *Practice* without its questions, and *See as this node*.
+    Practice,
+    /// The page *My story*.
+    Story,
+    /// The pages of the challenges.
+    Challenges,
+    /// The search in the lessons' text.
+    Topics,
 }
-
-// `Chunk` is a released, exhaustive enum, so it cannot gain variants. The chunks below reuse the variants for
-// lessons, with names that no lesson has.
-
-/// Grading homework, and building course packages.
-pub(in crate::ui) const CLASS_CHUNK: Chunk = Chunk::Whole("class");
-/// The workshop, whose address is that of a lesson.
-pub(in crate::ui) const WORKSHOP_CHUNK: Chunk = Chunk::Lesson(workshop::ID);
-
-/// The page *Design a system*.
-pub(in crate::ui) const DESIGNER_CHUNK: Chunk = Chunk::Whole("designer");
-
-/// The tab *Reading*.
-pub(in crate::ui) const READING_CHUNK: Chunk = Chunk::Whole("reading");
-
-/// The tab *Practice* without its questions, and *See as this node*.
-pub(in crate::ui) const PRACTICE_CHUNK: Chunk = Chunk::Whole("practice");
-
-/// The page *My story*.
-pub(in crate::ui) const STORY_CHUNK: Chunk = Chunk::Whole("story");
-
-/// The pages of the challenges.
-pub(in crate::ui) const CHALLENGES_CHUNK: Chunk = Chunk::Whole("challenges");
-
-/// The search in the lessons' text.
-pub(in crate::ui) const TOPICS_CHUNK: Chunk = Chunk::Whole("topics");
 
 /// What a chunk exports, for code in a lower layer. `wiring` fills it when the chunk has loaded.
 pub(in crate::ui) struct Slot<T: 'static>(OnceLock<&'static T>);
@@ -151,9 +141,9 @@ pub fn ids() -> impl Iterator<Item = &'static str> {
     lessons::abouts().iter().map(|about| about.id)
 }
 
-/// The name of the chunk that opens a lesson's address: a lesson's, or the workshop's.
-pub(in crate::ui) fn opener(id: &str) -> Option<&'static str> {
-    known_id(id).or((id == workshop::ID).then_some(workshop::ID))
+/// The chunk that opens a lesson's address: a lesson's, or the workshop's.
+pub(in crate::ui) fn opener(id: &str) -> Option<Chunk> {
+    if id == workshop::ID { Some(Chunk::Workshop) } else { known_id(id).map(Chunk::Lesson) }
 }
 
 /// The `'static` copy of a lesson's id; `None` when there is no such lesson.
@@ -162,18 +152,12 @@ pub fn known_id(id: &str) -> Option<&'static str> {
 }
 
 impl Chunk {
-    /// Whether this is a [`Chunk::Whole`] that names a part of the page instead of a lesson.
-    fn is_named_page(self) -> bool {
-        [CHALLENGES_CHUNK, CLASS_CHUNK, DESIGNER_CHUNK, PRACTICE_CHUNK, READING_CHUNK, STORY_CHUNK, TOPICS_CHUNK]
-            .contains(&self)
-    }
-
     /// Whether the chunk has been loaded.
     pub fn is_here(self) -> bool {
         match self {
             Self::Links => has_links(),
-            Self::Lesson(id) if self != WORKSHOP_CHUNK => opening(id).is_some(),
-            Self::Whole(id) if !self.is_named_page() => entry(id).is_some(),
+            Self::Lesson(id) => opening(id).is_some(),
+            Self::Whole(id) => entry(id).is_some(),
             _ if !cfg!(feature = "split") => true,
             _ => LOADED.with(|loaded| loaded.others.borrow().contains(&self)),
         }
@@ -184,16 +168,16 @@ impl Chunk {
         if self.is_here() {
             return Ok(());
         }
-        if self == WORKSHOP_CHUNK || !matches!(self, Self::Lesson(_) | Self::Home | Self::Actions) {
+        if !matches!(self, Self::Lesson(_) | Self::Home | Self::Actions) {
             fetch_links().await?;
         }
         match self {
             Self::Links => {}
-            Self::Lesson(id) if self != WORKSHOP_CHUNK => {
+            Self::Lesson(id) => {
                 let fetched = lessons::fetch_opening(id).ok_or(Missing)?.await?;
                 LOADED.with(|loaded| loaded.openings.borrow_mut().push(fetched));
             }
-            Self::Whole(id) if !self.is_named_page() => {
+            Self::Whole(id) => {
                 let fetched = lessons::fetch_entry(id).ok_or(Missing)?.await?;
                 LOADED.with(|loaded| {
                     loaded.openings.borrow_mut().push(fetched.opening);
@@ -221,7 +205,7 @@ impl Chunk {
     /// The chunk's loading message and failure message.
     fn status_texts(self, strings: &'static Strings) -> (&'static str, &'static str) {
         match self {
-            Self::Lesson(_) => (strings.lesson_coming, strings.lesson_missing),
+            Self::Lesson(_) | Self::Workshop => (strings.lesson_coming, strings.lesson_missing),
             _ => (strings.lab_coming, strings.lab_missing),
         }
     }
@@ -321,7 +305,7 @@ pub fn Coming(props: &Props) -> Html {
             <p class="notice notice--bad" role="alert">{ failure_text }</p>
             <p>
                 <button type="button" class="btn" onclick={retry}>{ strings.try_again }</button>
-                if let Chunk::Lesson(_) = first {
+                if let Chunk::Lesson(_) | Chunk::Workshop = first {
                     <a class="btn btn--quiet" href="#/">{ strings.to_home }</a>
                 }
             </p>

@@ -10,12 +10,12 @@ use super::{site_url, storage};
 use crate::homework::course::Part;
 use crate::homework::query::value;
 use crate::homework::seat::Seat;
-use crate::ui::model::route::{LessonRoute, Page, Route, asks_designer, asks_playground};
+use crate::ui::model::route::{LessonRoute, Page, Route, asks_playground};
 
 /// The query of the course that the address is in.
 pub fn course() -> Option<String> {
     match Route::parse(&site_url::asked()) {
-        Route::Lesson(route) => route.course,
+        Route::Lesson(route) | Route::Designer(route) => route.course,
         Route::Page(Page::Course | Page::Tasks, query) if !query.is_empty() => Some(query),
         _ => None,
     }
@@ -75,9 +75,14 @@ pub fn detour(route: &Route) -> Option<String> {
         _ if key().is_some() && id().is_none() => to_course(&course()?),
         // Outside a package, every other route is allowed.
         (_, None) => None,
-        // A teacher's story in the packaged course. `Route` has no variant for *My story*.
-        (Route::NotFound, Some(query)) if site_url::asked().ends_with(query) => None,
-        (Route::Lesson(lesson), Some(query)) if Part::of(query, &lesson.id).is_some() => {
+        // A teacher's story in the packaged course.
+        (Route::MyStory, Some(query)) if site_url::asked().ends_with(query) => None,
+        (Route::Designer(lesson), Some(query)) if lesson.course.is_none() && Part::of(query, &lesson.id).is_some() => {
+            let hash = site_url::asked();
+            let separator = if hash.contains('?') { '&' } else { '?' };
+            Some(format!("{hash}{separator}course={query}"))
+        }
+        (Route::Lesson(lesson) | Route::Designer(lesson), Some(query)) if Part::of(query, &lesson.id).is_some() => {
             redirect_into_course(lesson, query)
         }
         (Route::Page(Page::Tasks, query), Some(packaged)) if query == packaged => None,
@@ -87,15 +92,10 @@ pub fn detour(route: &Route) -> Option<String> {
 
 /// The current lesson's hash with the course `query` added, or `None` if it has that course already.
 ///
-/// A `LessonRoute` represents neither *Design a system* nor the playground, so both are read from the current hash.
+/// A `LessonRoute` does not represent the playground, so that is read from the current hash.
 fn redirect_into_course(lesson: &LessonRoute, query: &str) -> Option<String> {
     let mut in_course = lesson.clone();
-    let hash = site_url::asked();
-    if asks_designer(&hash) && lesson.course.is_none() {
-        let separator = if hash.contains('?') { '&' } else { '?' };
-        return Some(format!("{hash}{separator}course={query}"));
-    }
-    let query_start = if asks_playground(&hash) { "?play=1&" } else { "?" };
+    let query_start = if asks_playground(&site_url::asked()) { "?play=1&" } else { "?" };
     let previous_course = in_course.course.replace(query.to_owned());
     (previous_course.as_deref() != Some(query)).then(|| in_course.hash().replacen('?', query_start, 1))
 }

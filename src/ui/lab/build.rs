@@ -7,7 +7,7 @@ use super::background::{Background, Hunt, Said, Task};
 use super::kept::PerLesson;
 use crate::explore::Budgets;
 use crate::i18n::{Lang, fill};
-use crate::lessons::{Entry, SEED, proof_with, task_of};
+use crate::lessons::{Entry, SEED, proof, task_of};
 use crate::session::{BUILT_RUNS, Built, HuntEnd, HuntFind, HuntProgress, Rule, built_task, rules};
 use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::browser::chunks;
@@ -438,7 +438,7 @@ fn start_attempt(controller: &Rc<RefCell<Controller>>, props: &Props) {
 
 /// Makes and saves a run that solves the task with this rule, for handing in. Returns whether the task is newly solved.
 fn save_solution(entry: &'static Entry, built: Built) -> bool {
-    let Some((task, link)) = proof_with(entry, built, enrolment::seed) else {
+    let Some((task, link)) = proof(entry, built, enrolment::seed) else {
         return false;
     };
     let link = Callback::from(move |()| Some(link.clone()));

@@ -74,9 +74,9 @@ pub fn fail() {
 /// Hands an order to the chunk that knows it.
 async fn delegate(owner: u8, order: &[u8]) {
     let (chunk, slot) = match owner {
-        OF_CLASS => (chunks::CLASS_CHUNK, &GRADING_SLOT),
-        OF_DESIGNER => (chunks::DESIGNER_CHUNK, &DESIGNING_SLOT),
-        _ => (chunks::WORKSHOP_CHUNK, &CHECKING_SLOT),
+        OF_CLASS => (Chunk::Class, &GRADING_SLOT),
+        OF_DESIGNER => (Chunk::Designer, &DESIGNING_SLOT),
+        _ => (Chunk::Workshop, &CHECKING_SLOT),
     };
     match chunk.fetch().await.ok().and_then(|()| slot.get()) {
         Some(work) if work(order.to_vec(), |bytes| send(&Word::Bytes(bytes))).await => {}

@@ -1,7 +1,7 @@
 //! The autoplaying run that is made while the page starts.
 
 use crate::i18n::Lang;
-use crate::lessons::{Opening, living_run as new_autoplay_run};
+use crate::lessons::{Opening, SEED, living_run};
 use crate::session::Session;
 use crate::sim::Micros;
 use crate::ui::browser::chunks;
@@ -22,7 +22,7 @@ pub async fn prepare(lesson: &'static str) -> Option<()> {
     next_task().await;
     drop((opening.open)(opening.first_params(), 1));
     next_task().await;
-    let run = new_autoplay_run(opening, false)?;
+    let run = living_run(opening, opening.first_params(), SEED, false)?;
     next_task().await;
     drop(run.staging(Micros::ZERO, None, Lang::En));
     PREPARED.set(Some((lesson, run)));
@@ -33,6 +33,6 @@ pub async fn prepare(lesson: &'static str) -> Option<()> {
 pub fn take_autoplay_run(opening: &Opening) -> Option<Box<dyn Session>> {
     match PREPARED.take() {
         Some((lesson, run)) if lesson == opening.about.id => Some(run),
-        _ => new_autoplay_run(opening, false),
+        _ => living_run(opening, opening.first_params(), SEED, false),
     }
 }

@@ -16,6 +16,12 @@ pub enum Route {
     Lesson(LessonRoute),
     /// A non-lesson page and the rest of its URL: the part after its name, or the query.
     Page(Page, String),
+    /// *Design a system*: `#/design`, or the task of a level, or its solution. It is in the same courses as its lesson.
+    Designer(LessonRoute),
+    /// *My story*.
+    MyStory,
+    /// The list of challenges, or one of them.
+    Challenges,
     /// An unknown URL.
     NotFound,
 }
@@ -102,9 +108,8 @@ impl Route {
         let path = hash.trim_start_matches('#');
         let (path, query) = path.split_once('?').unwrap_or((path, ""));
         let path = path.trim_matches('/');
-        // The page `#/design` belongs to that lesson, so it is in the same courses.
-        let is_designer = unstuck(path) == DESIGN && !path.contains('/');
-        let parts = if is_designer { Some(("lesson", DESIGN)) } else { path.split_once('/') };
+        let has_design_path = unstuck(path) == DESIGN && !path.contains('/');
+        let parts = if has_design_path { Some(("lesson", DESIGN)) } else { path.split_once('/') };
         match parts {
             None if path.is_empty() => Self::Home,
             Some(("lesson", id)) if !unstuck(id).is_empty() && !id.contains('/') => {
@@ -112,7 +117,7 @@ impl Route {
                     Some((query, course)) => (query, Some(course)),
                     None => (query, None),
                 };
-                Self::Lesson(LessonRoute {
+                let route = LessonRoute {
                     id: unstuck(id).to_owned(),
                     run: value(query, "run").map(str::to_owned),
                     said: value(query, "say").map(str::to_owned),
@@ -122,8 +127,11 @@ impl Route {
                     embed: name(query, "embed").is_some_and(|on| on != "0"),
                     lang: only_lang(query).or_else(|| only_lang(course?)),
                     course: course.map(str::to_owned),
-                })
+                };
+                if has_design_path || route.opens_level() { Self::Designer(route) } else { Self::Lesson(route) }
             }
+            _ if hash.split('?').next() == Some(MY_STORY) => Self::MyStory,
+            _ if hash.starts_with(CHALLENGES) => Self::Challenges,
             _ => Page::at(path, query).unwrap_or(Self::NotFound),
         }
     }
@@ -132,26 +140,10 @@ impl Route {
 /// The lesson whose levels have a page of their own.
 pub(in crate::ui) const DESIGN: &str = "design";
 
-/// Whether a hash opens *Design a system*: `#/design`, or the task of a level, or its solution.
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(in crate::ui) fn asks_designer(hash: &str) -> bool {
-    let Route::Lesson(route) = Route::parse(hash) else { return false };
-    let task = route.show.as_deref().and_then(|name| name.strip_prefix("task.")).or(route.task.as_deref());
-    let has_design_path = hash.trim_start_matches(['#', '/']).starts_with(DESIGN);
-    route.id == DESIGN && (has_design_path || route.run.is_none() && task.is_some_and(is_level))
-}
-
-/// The address of *My story*. [`Route`] is released and exhaustive, so it has no variant for that page.
-#[cfg(any(test, target_arch = "wasm32"))]
+/// The address of *My story*.
 pub(in crate::ui) const MY_STORY: &str = "#/story";
 
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(in crate::ui) fn asks_my_story(hash: &str) -> bool {
-    hash.split('?').next() == Some(MY_STORY)
-}
-
 /// The address of the list of challenges. That of each challenge begins with it.
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(in crate::ui) const CHALLENGES: &str = "#/challenges";
 
 /// In the place of a challenge's id, the first that is not solved.
@@ -164,13 +156,7 @@ pub(in crate::ui) fn challenge_hash(id: &str, link: Option<&str>) -> String {
     format!("{CHALLENGES}/{id}{}", link.map(|link| format!("?run={link}")).unwrap_or_default())
 }
 
-#[cfg(any(test, target_arch = "wasm32"))]
-pub(in crate::ui) fn asks_challenges(hash: &str) -> bool {
-    hash.starts_with(CHALLENGES)
-}
-
 /// Whether a task is a level or a brief.
-#[cfg(any(test, target_arch = "wasm32"))]
 pub(in crate::ui) fn is_level(task: &str) -> bool {
     task.starts_with("level-") || task.starts_with("brief-")
 }
@@ -236,6 +222,12 @@ impl LessonRoute {
     /// A stored run of a lesson.
     pub fn stored(id: &str, name: &str) -> Self {
         Self { show: Some(name.to_owned()), ..Self::start(id) }
+    }
+
+    /// Whether it asks for a level of *Design a system*, or for its solution.
+    fn opens_level(&self) -> bool {
+        let task = self.show.as_deref().and_then(|name| name.strip_prefix("task.")).or(self.task.as_deref());
+        self.id == DESIGN && self.run.is_none() && task.is_some_and(is_level)
     }
 
     /// True when the run has been played already, by someone else.
@@ -379,6 +371,16 @@ mod tests {
         }
         assert_eq!(only_lang("l=raft&lang=zh&v=1"), Some(Lang::Zh));
         assert_eq!(only_lang("lang=en,zh-CN"), None);
+    }
+
+    #[test]
+    fn my_story_and_the_challenges_have_routes_of_their_own() {
+        for hash in ["#/story", "#/story?s=2"] {
+            assert_eq!(Route::parse(hash), Route::MyStory, "{hash}");
+        }
+        for hash in ["#/challenges", "#/challenges).", "#/challenges/retry/storm?run=2.x"] {
+            assert_eq!(Route::parse(hash), Route::Challenges, "{hash}");
+        }
     }
 
     #[test]

@@ -4,7 +4,7 @@ use super::design::asked::Asked;
 use super::design::drafts::Drafts;
 use super::lecture::{LECTURE, Lecture};
 use super::my_story::Story;
-use super::route::{CARD, Route, asked, asked_story, asks_designer};
+use super::route::{CARD, Route, asked, asked_story};
 use super::story_progress::{Bookmark, Standing, StoryId, StoryProgress};
 use super::walk::place_of;
 use crate::homework::syllabus::Syllabus;
@@ -73,7 +73,7 @@ fn a_released_address_of_a_design_opens_all_of_it() {
     let own = Drafts(stored("drafts.design").to_owned());
     for row in DESIGNS.lines() {
         let (hash, expect) = row.split_once(' ').expect(row);
-        assert!(asks_designer(hash), "{hash}");
+        assert!(matches!(Route::parse(hash), Route::Designer(_)), "{hash}");
         let address = own.open(Asked::read(hash.split_once('?').expect(hash).1).expect(hash));
         let word = |it: Choice| format!("{}={}", it.param().key, it.param().word(address.choices.get(it).into()));
         // A later release may have more choices.

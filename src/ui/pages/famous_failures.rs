@@ -1,7 +1,7 @@
 //! The gallery of famous failures: each can be played.
 
 use crate::i18n::Lang;
-use crate::lessons::{FAMOUS, Famous, MORE_FAMOUS};
+use crate::lessons::{FAMOUS, Famous};
 use crate::strings::{LabStrings, Strings};
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::site::map::page_link;
@@ -26,7 +26,7 @@ pub fn famous(lang: Lang) -> Html {
         <>
             <h1>{ lab.famous }</h1>
             <p>{ lab.famous_intro }</p>
-            <ul class="tiles tiles--wide">{ for FAMOUS.iter().chain(MORE_FAMOUS).map(|one| one_failure(one, lang)) }</ul>
+            <ul class="tiles tiles--wide">{ for FAMOUS.iter().map(|one| one_failure(one, lang)) }</ul>
             <p>{ page_link(Strings::of(lang), Page::Broken, "") }</p>
         </>
     }

@@ -15,7 +15,7 @@ use crate::session::Session;
 use crate::sim::{Input, Micros};
 use crate::strings::HomeStrings;
 use crate::ui::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
-use crate::ui::browser::chunks::{CHALLENGES_CHUNK, Chunk, saves_data};
+use crate::ui::browser::chunks::{Chunk, saves_data};
 use crate::ui::browser::deferred::{Deferred, is_beginning};
 use crate::ui::browser::site_url;
 use crate::ui::model::challenge::setup;
@@ -367,7 +367,7 @@ impl Hero {
 
 /// Fetches what the page's main button leads to. A failure is ignored, since the challenge asks again.
 async fn fetch_next_challenge() {
-    let _ = CHALLENGES_CHUNK.fetch().await;
+    let _ = Chunk::Challenges.fetch().await;
     if let Some(lesson) = CHALLENGES_SLOT.get().and_then(|challenges| (challenges.next_lesson)()) {
         Chunk::Lesson(lesson).ahead();
     }

@@ -1,7 +1,7 @@
 //! Reads a file that the user chose as text, in whichever encoding it was saved.
 
 use super::class::CLASS_SLOT;
-use crate::ui::browser::chunks::CLASS_CHUNK;
+use crate::ui::browser::chunks::Chunk;
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
@@ -13,6 +13,6 @@ pub async fn text_of(file: &File) -> Option<(String, Option<&'static str>)> {
         return Some((text.to_owned(), None));
     }
     // The tables of other encodings are large, and the grader has them.
-    CLASS_CHUNK.fetch().await.ok()?;
+    Chunk::Class.fetch().await.ok()?;
     (CLASS_SLOT.get()?.decode)(&bytes).map(|(text, guess)| (text.into_owned(), guess))
 }

@@ -5,7 +5,7 @@ use crate::ui::browser::focus::leave_after_pointer;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::command::Command;
 use crate::ui::model::stage_tool::StageTool;
-use crate::ui::widgets::icons::{PlaySign, Sign, icon};
+use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::roving::use_roving;
 use yew::prelude::*;
 
@@ -55,9 +55,9 @@ impl StageTool {
         Some(match self {
             Self::Look => return None,
             Self::Crash => ("crash", icon(Sign::Fault), strings.crash, strings.crash_hint),
-            Self::Cut => ("cut", PlaySign::Scissors.icon(), strings.cut, strings.cut_hint),
-            Self::Drop => ("drop", PlaySign::Drop.icon(), strings.drop, strings.catch_hint),
-            Self::Delay => ("delay", PlaySign::Hourglass.icon(), strings.delay, strings.catch_hint),
+            Self::Cut => ("cut", icon(Sign::Scissors), strings.cut, strings.cut_hint),
+            Self::Drop => ("drop", icon(Sign::Drop), strings.drop, strings.catch_hint),
+            Self::Delay => ("delay", icon(Sign::Hourglass), strings.delay, strings.catch_hint),
         })
     }
 }

@@ -73,6 +73,14 @@ pub enum Sign {
     Quiz,
     /// A list that opens below.
     Unfold,
+    /// Cutting links.
+    Scissors,
+    /// Dropping a message.
+    Drop,
+    /// A delay.
+    Hourglass,
+    /// Undo.
+    Undo,
 }
 
 impl Sign {
@@ -118,6 +126,12 @@ impl Sign {
             Self::Why => "M5 6h5M5 18h5M14 12h5M10 6c3 0 1 6 4 6M10 18c3 0 1-6 4-6",
             Self::Inside => "M10.5 4a6.5 6.5 0 1 0 0 13 6.5 6.5 0 0 0 0-13zM15.3 15.3 20 20",
             Self::Code => "M5 5h5v5H5zM14 5h5v5h-5zM5 14h5v5H5zM14 14h2M19 14v2M14 19h5",
+            Self::Scissors => {
+                "M6.5 4.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M6.5 14.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M8.5 8.5 20 18M8.5 15.5 20 6"
+            }
+            Self::Drop => "M12 17H4V6h15v6M4 6.5l7.5 5.5L19 6.5M16 15.5l5 5M21 15.5l-5 5",
+            Self::Hourglass => "M7 4h10M7 20h10M8 4c0 5 3 6 4 8-1 2-4 3-4 8M16 4c0 5-3 6-4 8 1 2 4 3 4 8",
+            Self::Undo => "M9 5 4.5 9.5 9 14M5 9.5h9.5a5 5 0 0 1 0 10H10",
             Self::Copy => "M9 9h10.5v10.5H9zM6 15H4.5V4.5H15V6",
         }
     }
@@ -126,28 +140,6 @@ impl Sign {
 /// An icon. Screen readers treat it as decorative: the element that contains it has the label.
 pub fn icon(sign: Sign) -> Html {
     strokes(sign.path())
-}
-
-/// An icon of free play. [`Sign`] is released and exhaustive, so it gets no further variants.
-#[derive(Copy, Clone)]
-pub(in crate::ui) enum PlaySign {
-    Scissors,
-    Drop,
-    Hourglass,
-    Undo,
-}
-
-impl PlaySign {
-    pub(in crate::ui) fn icon(self) -> Html {
-        strokes(match self {
-            Self::Scissors => {
-                "M6.5 4.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M6.5 14.5a2.5 2.5 0 1 0 0 5 2.5 2.5 0 0 0 0-5M8.5 8.5 20 18M8.5 15.5 20 6"
-            }
-            Self::Drop => "M12 17H4V6h15v6M4 6.5l7.5 5.5L19 6.5M16 15.5l5 5M21 15.5l-5 5",
-            Self::Hourglass => "M7 4h10M7 20h10M8 4c0 5 3 6 4 8-1 2-4 3-4 8M16 4c0 5-3 6-4 8 1 2 4 3 4 8",
-            Self::Undo => "M9 5 4.5 9.5 9 14M5 9.5h9.5a5 5 0 0 1 0 10H10",
-        })
-    }
 }
 
 pub(in crate::ui) fn strokes(path: &'static str) -> Html {

@@ -2,6 +2,9 @@
 
 pub mod backlog;
 pub mod client;
+mod edition;
 pub mod register;
 pub mod served;
 pub mod variants;
+
+pub use edition::Edition;

@@ -31,12 +31,6 @@ impl<V: Variant> Variants<V> {
         self.bits & (1 << variant.number()) != 0
     }
 
-    /// Whether all of `others` are among them, such as a spare bit that stands for an earlier edition.
-    #[doc(hidden)]
-    pub const fn contains(self, others: Self) -> bool {
-        self.bits & others.bits == others.bits
-    }
-
     /// The union of two sets.
     pub const fn and(self, others: Self) -> Self {
         Self::of_bits(self.bits | others.bits)

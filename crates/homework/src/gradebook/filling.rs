@@ -13,16 +13,11 @@ const AWAITED: [&str; 2] = ["Needs Grading", "In Progress"];
 impl Gradebook {
     /// The gradebook as CSV in UTF-8, with the totals in this column, scaled to its maximum if it has one. Every
     /// other cell stays, and so does that of a student who handed in nothing or is excused.
-    pub fn filled(&self, column: usize, marks: &Marks) -> String {
-        self.filled_with(column, marks, &self.own_scale(column))
-    }
-
-    /// Like [`Self::filled`], but with the given scale.
-    pub fn filled_with(&self, column: usize, marks: &Marks, scale: &Scale) -> String {
+    pub fn filled(&self, column: usize, marks: &Marks, scale: &Scale) -> String {
         format!("\u{feff}{}", self.filled_text(column, marks, scale))
     }
 
-    /// Like [`Self::filled_with`], but in the file's original encoding, so that only the grades' bytes change.
+    /// Like [`Self::filled`], but in the file's original encoding, so that only the grades' bytes change.
     pub fn filled_file(&self, column: usize, marks: &Marks, scale: &Scale) -> Vec<u8> {
         self.sheet.encoded(&self.filled_text(column, marks, scale))
     }

@@ -14,12 +14,8 @@ impl Marks {
     }
 
     /// The marks as CSV, with a byte order mark for Excel: name, ID, a column for each task, total and notes.
-    pub fn csv(&self) -> String {
-        self.csv_with(None)
-    }
-
-    /// Like [`Self::csv`], with a last column `grade` if there is a scale.
-    pub fn csv_with(&self, scale: Option<&Scale>) -> String {
+    /// With a scale, there is a last column `grade`.
+    pub fn csv(&self, scale: Option<&Scale>) -> String {
         let tasks = self.tasks.iter().map(String::as_str);
         let head = ["name", "id"].into_iter().chain(tasks).chain(["total", "notes"]).chain(scale.map(|_| "grade"));
         let mut text = format!("\u{feff}{}\n", csv(head));

@@ -90,7 +90,7 @@ fn a_damaged_gradebook_is_filled_or_refused() {
         let (column, scale) = (class.pick(&[2, 3]), Scale::new(Some(4_444.0)));
         assert_eq!(book.filled_file(column, &Marks::default(), &scale), bytes, "seed {seed}");
         let marks = marks(&pile, &book);
-        let filled = book.filled_with(column, &marks, &scale);
+        let filled = book.filled(column, &marks, &scale);
         let graded = marks.marks.iter().filter(|it| it.row.is_some());
         let cautions = book.cautions(column, &marks, &scale, Lang::En).concat();
         for grade in graded.filter_map(|it| scale.grade(it, &marks)) {

@@ -25,12 +25,8 @@ pub fn task_of(entry: &Entry, built: Built) -> Option<TaskView> {
 
 /// Sends requests, and crashes a server on the way, until the rule's task is solved. Returns the solved task and a link
 /// to the run.
-pub fn proof(entry: &Entry, built: Built) -> Option<(TaskView, String)> {
-    proof_for_seed(entry, built, SEED)
-}
-
-/// Like [`proof`], but tries up to eight seeds, each passed through `map_seed`.
-pub fn proof_with(entry: &Entry, built: Built, map_seed: fn(u64) -> u64) -> Option<(TaskView, String)> {
+/// It tries up to eight seeds, each passed through `map_seed`.
+pub fn proof(entry: &Entry, built: Built, map_seed: fn(u64) -> u64) -> Option<(TaskView, String)> {
     (SEED..SEED + 8).find_map(|seed| proof_for_seed(entry, built, map_seed(seed)))
 }
 

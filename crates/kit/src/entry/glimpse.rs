@@ -40,13 +40,7 @@ fn run_to_first_request(entry: &Opening, params: Params, seed: u64) -> Option<(B
 }
 
 /// The autoplay run. It starts at the snapshot, or at the first request if it is being shown `again`.
-pub fn living_run(entry: &Opening, again: bool) -> Option<Box<dyn Session>> {
-    living_run_with(entry, entry.first_params(), SEED, again)
-}
-
-/// [`living_run`] with the given parameters and seed.
-#[doc(hidden)]
-pub fn living_run_with(entry: &Opening, params: Params, seed: u64, again: bool) -> Option<Box<dyn Session>> {
+pub fn living_run(entry: &Opening, params: Params, seed: u64, again: bool) -> Option<Box<dyn Session>> {
     let (mut run, first) = run_to_first_request(entry, params, seed)?;
     if !again {
         run.advance(entry.snapshot_at.1, STEPS_MAX);

@@ -9,8 +9,8 @@
 mod building;
 mod glimpse;
 
-pub use building::{SEED, proof, proof_with, task_of};
-pub use glimpse::{first_run, living_run, living_run_with};
+pub use building::{SEED, proof, task_of};
+pub use glimpse::{first_run, living_run};
 
 use crate::session::experiment::Experiment;
 use crate::session::{

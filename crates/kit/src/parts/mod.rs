@@ -48,6 +48,6 @@ pub use redirects::client_obstacle;
 pub use request_numbers::RequestNumbers;
 pub use rows::{NOBODY, blank, count_as_u32, disk_row, down, joined, key_of, memory_row, row, timer_arc};
 pub(crate) use settings::is_same;
-pub use settings::{Setting, by_name, joined as joined_settings, position, total};
+pub use settings::{Setting, by_name, editions, joined as joined_settings, position, total};
 pub use shapes::{badged, glyph, row_if, spot};
 pub use worlds::{placed, variants, world};

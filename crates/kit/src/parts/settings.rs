@@ -1,7 +1,8 @@
 //! Values of parameters by their names, looked up while the lesson is compiled: a name that is not
 //! there does not compile.
 
-use crate::session::{Param, ParamKind, Rule};
+use crate::session::{Choice, Param, ParamKind, Rule};
+use engine::i18n::Text;
 
 /// A parameter and its value.
 pub type Setting = (&'static str, i64);
@@ -136,6 +137,25 @@ pub const fn joined<const N: usize>(parts: &[&[Setting]]) -> [Setting; N] {
         part += 1;
     }
     all
+}
+
+/// The choices of the parameter `edition`, from 1 to `NEWEST`.
+pub const fn editions<const NEWEST: usize>() -> [Choice; NEWEST] {
+    const NAMES: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
+    let mut choices = [const { Choice { value: 0, name: "", label: Text::new("", "") } }; NEWEST];
+    let mut index = 0;
+    while index < NEWEST {
+        let label = match NEWEST - index {
+            1 => Text::new("Corrected", "已修正"),
+            2 => Text::new("As in old links", "与旧链接相同"),
+            _ => Text::new("As in still older links", "与更早的链接相同"),
+        };
+        // A constant function cannot drop a `Text`, so the placeholder is forgotten.
+        let choice = Choice { value: index as i64 + 1, name: NAMES[index], label };
+        core::mem::forget(core::mem::replace(&mut choices[index], choice));
+        index += 1;
+    }
+    choices
 }
 
 #[cfg(test)]

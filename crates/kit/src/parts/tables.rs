@@ -53,8 +53,8 @@ macro_rules! given {
 /// | `built of RULES` | the rules of [`built`](crate::built); it takes nothing else |
 ///
 /// `param!(latency 1..=100, default: 20)` is the mean delay in milliseconds that [`crate::world`] takes.
-/// `param!(edition, help: (…))` is appended to the parameters of a corrected lesson, and its help says what edition 1
-/// does. After a further correction, it becomes `param!(edition, newest: 3, help: (…))`.
+/// `param!(edition, newest: 2, help: (…))` is appended to the parameters of a corrected lesson. Its help says what the
+/// earlier editions do wrong.
 #[macro_export]
 macro_rules! param {
     (latency $low:literal..=$high:literal, $(default:)? $default:literal) => {
@@ -62,19 +62,9 @@ macro_rules! param {
             label: ("Message delay, mean", "消息平均延迟"),
             help: ("Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。"))
     };
-    (edition, newest: 3, $($help:tt)+) => {
-        $crate::param!("edition",
-            among from 1 [
-                "1" => ("As in the oldest links", "与最早的链接相同"),
-                "2" => ("As in old links", "与旧链接相同"),
-                "3" => ("Corrected", "已修正"),
-            ],
-            default: "3",
-            label: ("Rules", "规则版本"), $($help)+)
-    };
-    (edition, $($help:tt)+) => {
-        $crate::param!("edition",
-            among from 1 ["1" => ("As in old links", "与旧链接相同"), "2" => ("Corrected", "已修正")], default: "2",
+    (edition, newest: $newest:literal, $($help:tt)+) => {
+        $crate::param!(@ "edition",
+            $crate::session::ParamKind::Choice(const { &$crate::editions::<$newest>() }), $newest,
             label: ("Rules", "规则版本"), $($help)+)
     };
     ($key:literal, flag, default: $default:literal, $($texts:tt)+) => {
@@ -158,7 +148,6 @@ macro_rules! scripts {
 macro_rules! teaching {
     ([$($stories:tt)+], $($tasks:ident)::+) => {
         $crate::scripts![$($stories)+];
-        const HAS_CONDITIONS: bool = false;
 
         fn tasks() -> Vec<$crate::session::Task<Self::P>> {
             const { $crate::session::story::Script::check(Self::SCRIPTS) };

@@ -130,7 +130,7 @@ impl Raft {
         };
         let lacking = server.commit_index.saturating_sub(*known);
         let keeps_pace = server.answered.contains(&spare) && lacking <= BATCH_MAX as Index;
-        lacking == 0 || keeps_pace && !self.is_first_edition()
+        lacking == 0 || keeps_pace && !self.edition.is_first()
     }
 
     /// A removed leader steps down once its removal is committed (thesis section 4.2.2), and its

@@ -103,6 +103,7 @@ pub use state::{Disk, Node, Role, Server};
 pub use engine::protocols::client::{ATTEMPTS_MAX, Client, QUEUE_MAX, Waiting};
 pub use engine::protocols::register::{Command, Key, Register, Reply, Session, Value};
 
+use engine::protocols::Edition;
 use engine::protocols::client::{ClientNote, ClientTimer, Serves};
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
@@ -199,19 +200,11 @@ pub enum Variant {
     /// AppendEntries). The mistake stays hidden while every message carries the rest of the log. So this leader
     /// retries without entries after a refusal, which section 5.3 allows.
     CommitsTooFar,
+    /// A leader takes the refusal of an earlier term's heartbeat for an answer to its present round.
+    OldRoundCounted,
 }
 
 together!(Variant);
-
-/// The variant in which a leader takes the refusal of an earlier term's heartbeat for an answer to its present round. It
-/// is a spare bit and not a [`Variant`], because that enum is released.
-#[doc(hidden)]
-pub const OLD_ROUND_COUNTED: Variants<Variant> = Variants::of_bits(1 << 62);
-
-/// Raft as links of edition 1 play it. It has [`OLD_ROUND_COUNTED`], a spare can join only if it lacks no committed
-/// entry, and a leader that is the only member still waits for a reply.
-#[doc(hidden)]
-pub const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63).and(OLD_ROUND_COUNTED);
 
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
@@ -268,6 +261,9 @@ pub struct Raft {
     pub snapshot_after: u64,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
+    /// Edition 1 acts as [`Variant::OldRoundCounted`] does. In it, a spare can also join only if it lacks no committed
+    /// entry, and a leader that is the only member still waits for a reply.
+    pub edition: Edition,
 }
 
 impl Raft {
@@ -288,6 +284,7 @@ impl Raft {
             membership: false,
             snapshot_after: 0,
             variants: Variants::NONE,
+            edition: Edition::NEWEST,
         }
     }
 
@@ -315,10 +312,6 @@ impl Raft {
     /// Every client.
     pub fn client_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.servers..self.servers.saturating_add(self.clients)).map(NodeId)
-    }
-
-    fn is_first_edition(&self) -> bool {
-        self.variants.contains(FIRST_EDITION)
     }
 
     /// Every server but `me`.
@@ -409,7 +402,7 @@ impl Protocol for Raft {
     }
 
     fn separates_slowness_from_drift(&self) -> bool {
-        !self.is_first_edition()
+        !self.edition.is_first()
     }
 }
 

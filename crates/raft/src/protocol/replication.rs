@@ -1,8 +1,8 @@
 //! Log replication (section 5.3) and commitment (sections 5.3 and 5.4.2).
 
 use super::{
-    AppendEntries, AppendEntriesReply, AppendResult, Change, Command, Disk, Entry, Index, Log, Message, Note,
-    OLD_ROUND_COUNTED, Raft, Reads, Role, Server, Timer, Variant,
+    AppendEntries, AppendEntriesReply, AppendResult, Change, Command, Disk, Entry, Index, Log, Message, Note, Raft,
+    Reads, Role, Server, Timer, Variant,
 };
 use engine::protocols::register::Applied;
 use engine::sim::{Cx, NodeId};
@@ -23,7 +23,7 @@ impl Raft {
         }
         cx.arm(Timer::Heartbeat, self.heartbeat_interval());
         // The only member is a majority by itself, and may never get a reply.
-        if !self.is_first_edition() && self.is_majority(&disk.log, |id| id == cx.me()) {
+        if !self.edition.is_first() && self.is_majority(&disk.log, |id| id == cx.me()) {
             self.advance_commit_index(server, disk, cx);
             self.answer_reads(server, disk, cx);
         }
@@ -224,7 +224,10 @@ impl Raft {
             return;
         }
         // This refusal has our term, but it answers a message of an earlier one, whose rounds had the same numbers.
-        if reply.result == AppendResult::StaleTerm && !self.variants.contains(OLD_ROUND_COUNTED) {
+        if reply.result == AppendResult::StaleTerm
+            && !self.variants.has(Variant::OldRoundCounted)
+            && !self.edition.is_first()
+        {
             return;
         }
         if (self.check_quorum || self.membership) && !server.answered.contains(&from) {

@@ -57,7 +57,7 @@ pub fn a_lesson_with_several_variants_has_a_rule_to_build(entry: &Tested) {
 pub fn the_right_lines_get_on(entry: &Tested) {
     for_each_rule(entry, |entry, rule| {
         let chosen = rule.needed();
-        let proof = kit::entry::proof(entry, Built { rule, chosen });
+        let proof = kit::entry::proof(entry, Built { rule, chosen }, |seed| seed);
         assert!(proof.is_some(), "{} {}", entry.about.id, rule.id);
     });
 }

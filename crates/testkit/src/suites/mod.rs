@@ -73,9 +73,14 @@ pub mod visible;
 /// ```text
 /// lesson_tests!(lesson_echo::ENTRY, lacks { Experiments: "nothing in it is left to chance" });
 /// ```
+///
+/// With `; history_judge` at the end, the lesson's judge of histories must also catch a broken variant.
 #[macro_export]
 macro_rules! lesson_tests {
-    ($lesson:ident::ENTRY $(, lacks { $($lack:ident: $why:literal),* $(,)? })?) => {
+    ($lesson:ident::ENTRY $(, lacks { $($lack:ident: $why:literal),* $(,)? })? $(; $judge:ident)?) => {
+        mod with_late_messages {
+            $crate::late_message_test!($lesson $(, $judge)?);
+        }
         #[cfg(not(target_arch = "wasm32"))]
         static TESTED: $crate::Tested = $crate::Tested::new(&$lesson::ENTRY, env!("CARGO_MANIFEST_DIR"))
             $(.lacking(&[$(($crate::Lack::$lack, $why)),*]))?;
@@ -183,10 +188,7 @@ macro_rules! lesson_tests {
     };
 }
 
-/// Defines the test that the search with late messages violates no property of a lesson, given its crate. With
-/// `, history_judge`, the lesson's judge of histories must also catch a broken variant.
-///
-/// It is apart from [`lesson_tests!`], so that lessons of earlier releases pass that unchanged.
+/// The part of [`lesson_tests!`] that runs the search with late messages, given the lesson's crate.
 #[macro_export]
 macro_rules! late_message_test {
     ($lesson:ident) => {

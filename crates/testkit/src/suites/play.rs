@@ -19,7 +19,7 @@ use crate::seeds::seeds;
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId, Random};
 use kit::board::{Board, Layout, Marks, Showing, Staging};
-use kit::entry::living_run_with;
+use kit::entry::living_run;
 use kit::scene::{Area, Point, SceneMessage, Vital};
 use kit::session::{
     Account, AccountLine, Chapter, Narration, Playable, Rank, ReadingClock, Session, TableView, Viewing, remedies,
@@ -369,7 +369,7 @@ pub fn every_act_is_told_and_its_messages_can_be_read(entry: &Tested) {
         let (params, name) = (story_params[seed as usize % story_params.len()].clone(), format!("{id}, seed {seed}"));
         // The lesson's autoplay run, in which a client keeps sending requests.
         let from_first_request = true;
-        let mut run = living_run_with(entry, params, seed, from_first_request).expect("the lesson opens");
+        let mut run = living_run(entry, params, seed, from_first_request).expect("the lesson opens");
         run.set_questions(false);
         let is_crowd = run.nodes().len() >= CROWD_NODES_MIN;
         // Two seeds on the laptop alternate with two on the phone.

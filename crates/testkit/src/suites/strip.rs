@@ -5,7 +5,7 @@ use crate::Tested;
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, MessageId, Micros};
 use kit::board::{Arrow, Ending};
-use kit::entry::living_run_with;
+use kit::entry::living_run;
 use kit::scene::Stretch;
 use kit::session::{Playable, Session, SpaceTimeArrow};
 
@@ -40,7 +40,7 @@ fn depicts(arrow: &Arrow, message: &SpaceTimeArrow) -> bool {
 pub fn the_arrows_are_the_messages_of_the_trace(entry: &Tested) {
     let mut count = 0;
     for params in tracks(entry) {
-        let mut run = living_run_with(entry, params, 1, true).expect("the lesson opens");
+        let mut run = living_run(entry, params, 1, true).expect("the lesson opens");
         run.set_questions(false);
         let from = run.status().now;
         let shown = play(&mut *run);

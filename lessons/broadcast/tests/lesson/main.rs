@@ -5,4 +5,3 @@ mod known;
 mod practice;
 
 testkit::lesson_tests!(lesson_broadcast::ENTRY, lacks {});
-testkit::late_message_test!(lesson_broadcast);

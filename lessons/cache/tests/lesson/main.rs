@@ -3,5 +3,4 @@
 
 mod known;
 
-testkit::lesson_tests!(lesson_cache::ENTRY, lacks {});
-testkit::late_message_test!(lesson_cache, history_judge);
+testkit::lesson_tests!(lesson_cache::ENTRY, lacks {}; history_judge);

@@ -4,4 +4,3 @@
 mod known;
 
 testkit::lesson_tests!(lesson_clock_sync::ENTRY, lacks {});
-testkit::late_message_test!(lesson_clock_sync);

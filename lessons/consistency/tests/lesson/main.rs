@@ -4,5 +4,4 @@
 mod known;
 mod practice;
 
-testkit::lesson_tests!(lesson_consistency::ENTRY, lacks {});
-testkit::late_message_test!(lesson_consistency, history_judge);
+testkit::lesson_tests!(lesson_consistency::ENTRY, lacks {}; history_judge);

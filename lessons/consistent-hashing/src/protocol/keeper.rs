@@ -6,7 +6,7 @@
 //! proposes a `pending` ring with the next epoch. It commits that ring once all its members are `prepared`, which means
 //! that they have fetched their keys. R is the number of replicas of a key.
 
-use super::{ConsistentHashing, Disk, Members, Message, Note, Pending, Router, Timer, Variant, View};
+use super::{ConsistentHashing, Disk, Members, Message, Note, Pending, Router, Timer, View};
 use engine::sim::{Cx, NodeId, sort_few};
 
 impl ConsistentHashing {
@@ -47,7 +47,7 @@ impl ConsistentHashing {
         let next = disk.pending.as_ref().map(|pending| &pending.view);
         let latest = next.unwrap_or(&disk.view);
         // If a member with a wiped disk cannot be left out, a new ring of the same members makes it fetch its keys.
-        let refills = next.is_none() && !router.blank.is_empty() && !self.variants.has(Variant::FirstEdition);
+        let refills = next.is_none() && !router.blank.is_empty() && !self.edition.is_first();
         if goal.is_empty() || (latest.members.nodes == goal && !refills) {
             return;
         }

@@ -85,6 +85,7 @@ pub use receipts::Receipt;
 pub use state::{Call, Client, Disk, Fetch, Item, Key, Node, Router, Storage, Value, Version, Waiting, Write};
 pub use view::{Members, Pending, View, node_label};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 use placement::{Placement, Ring, Scheme, Settings};
@@ -109,18 +110,9 @@ pub enum Variant {
     /// The list of nodes is sorted before points are made of it. This changes nothing: the points are
     /// sorted anyway.
     NodesSorted,
-    /// A node that lost its disk is refilled only if the ring can do without it for a while.
-    FirstEdition,
 }
 
 together!(Variant);
-
-/// Editions 1 and 2 number every copy of a write, trust a new disk's first news, and fence only keys that move. This is a
-/// spare bit and not a [`Variant`], because that enum is released.
-pub(crate) const BEFORE_THIRD_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
-
-/// Keys are placed by range, in place of the ring. This is a spare bit too, because [`Scheme`] is released.
-pub(crate) const BY_KEY_RANGE: Variants<Variant> = Variants::of_bits(1 << 62);
 
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
@@ -160,6 +152,9 @@ pub struct ConsistentHashing {
     pub client_period: Micros,
     /// The deliberate flaws.
     pub variants: Variants<Variant>,
+    /// In edition 1, a node that lost its disk is refilled only if the ring can do without it for a while. Editions 1 and
+    /// 2 number every copy of a write, trust a new disk's first news, and fence only keys that move.
+    pub edition: Edition,
 }
 
 impl ConsistentHashing {
@@ -186,17 +181,13 @@ impl ConsistentHashing {
             client_timeout: Micros::from_ms(1_000),
             client_period: Micros::ZERO,
             variants: Variants::NONE,
+            edition: Edition::NEWEST,
         }
     }
 
     /// The scheme in use: the variant may have replaced it.
     pub fn scheme_used(&self) -> Scheme {
         if self.variants.has(Variant::Modulo) { Scheme::Modulo } else { self.scheme }
-    }
-
-    /// Whether keys are placed on a plain ring.
-    pub(crate) fn is_on_ring(&self) -> bool {
-        self.scheme_used() == Scheme::Ring && !self.is_by_key_range()
     }
 
     /// The settings in use: the variant may have replaced the number of points.
@@ -262,10 +253,6 @@ impl ConsistentHashing {
     /// True for a router.
     pub fn is_router(&self, id: NodeId) -> bool {
         !self.is_storage(id) && id.0 < self.members + self.spares + self.routers
-    }
-
-    pub(crate) fn is_before_third_edition(&self) -> bool {
-        self.variants.contains(BEFORE_THIRD_EDITION)
     }
 
     /// True for a router that never learns of a new ring.
@@ -341,6 +328,6 @@ impl Protocol for ConsistentHashing {
     }
 
     fn separates_slowness_from_drift(&self) -> bool {
-        !self.is_before_third_edition()
+        !self.edition.is_before(3)
     }
 }

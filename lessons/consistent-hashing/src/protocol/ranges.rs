@@ -5,13 +5,14 @@
 //! joins splits one range, and the range of one that leaves merges with a neighbour's. The ranges are those of
 //! Bigtable (Chang et al. 2006, section 2), which, unlike this lesson, partitions its rows dynamically.
 
-use super::{BY_KEY_RANGE, ConsistentHashing, Key, Variant};
+use super::placement::Scheme;
+use super::{ConsistentHashing, Key};
 use engine::sim::{NodeId, sort_few};
 
 impl ConsistentHashing {
     /// Whether keys are placed by range. The variant with modulo replaces this scheme, as it does any other.
     pub(crate) fn is_by_key_range(&self) -> bool {
-        self.variants.contains(BY_KEY_RANGE) && !self.variants.has(Variant::Modulo)
+        self.scheme_used() == Scheme::KeyRange
     }
 
     /// The first keys are evenly spaced. The spares come last, so the last member begins with the largest range.
@@ -37,7 +38,7 @@ mod tests {
     use crate::protocol::{Members, View};
 
     fn by_range(members: u16) -> ConsistentHashing {
-        ConsistentHashing { variants: BY_KEY_RANGE, ..ConsistentHashing::new(members) }
+        ConsistentHashing { scheme: Scheme::KeyRange, ..ConsistentHashing::new(members) }
     }
 
     fn owners(config: &ConsistentHashing, nodes: Vec<NodeId>) -> Vec<NodeId> {

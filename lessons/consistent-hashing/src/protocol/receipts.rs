@@ -54,7 +54,7 @@ impl ConsistentHashing {
     }
 
     pub(super) fn keep_receipt(&self, disk: &mut Disk, receipt: Receipt) {
-        if !self.is_before_third_edition() {
+        if !self.edition.is_before(3) {
             let version = Version { counter: receipt.number, node: receipt.client };
             disk.store(self.receipt_key(receipt.key, receipt.client), Item { version, value: 0 });
         }

@@ -71,7 +71,7 @@ impl ConsistentHashing {
             return;
         }
         // An answer to a call from before a crash must not pass for another's.
-        let number = if self.is_before_third_edition() { disk.number() } else { self.call_for(client) };
+        let number = if self.edition.is_before(3) { disk.number() } else { self.call_for(client) };
         router.calls.push(Call { number, client, op, attempts: 0 });
         self.try_next(router, disk, number, cx);
     }

@@ -23,7 +23,7 @@ impl ConsistentHashing {
     /// An interrupted fetch starts again. A disk that is empty after the system's first start may replace a lost one.
     pub(super) fn boot_storage(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Storage {
         let mut storage = Storage::default();
-        if *disk == Disk::default() && !self.is_before_third_edition() {
+        if *disk == Disk::default() && !self.edition.is_before(3) {
             disk.sequence = cx.monotonic_us();
         }
         if self.awaits_welcome(disk) {
@@ -36,7 +36,7 @@ impl ConsistentHashing {
     }
 
     fn awaits_welcome(&self, disk: &Disk) -> bool {
-        disk.sequence > 0 && !self.is_before_third_edition()
+        disk.sequence > 0 && !self.edition.is_before(3)
     }
 
     /// A node with a new disk cannot tell old messages from news, until the keeper has told it the present ring.
@@ -205,7 +205,7 @@ impl ConsistentHashing {
             cx.send(router, Message::Done(call, Reply::Written(key, version)));
             return;
         }
-        let (number, copy) = if self.is_before_third_edition() {
+        let (number, copy) = if self.edition.is_before(3) {
             let write = disk.number();
             (write, Message::Store { write, epoch, key, item })
         } else {
@@ -360,7 +360,7 @@ impl ConsistentHashing {
             return;
         }
         let items = keys.iter().map(|key| (*key, disk.item(*key))).collect();
-        if self.is_before_third_edition() {
+        if self.edition.is_before(3) {
             return cx.send(from, Message::Transfer(new.epoch, items));
         }
         if let Some(pending) = &mut disk.pending {

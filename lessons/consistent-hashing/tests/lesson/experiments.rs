@@ -21,7 +21,7 @@ fn within(run: &Measurement, series: usize, value: impl Fn(f64) -> f64) -> usize
 fn a_join_moves_what_the_formulas_say() {
     let run = measured("hashing-join", &[("keys", 1_000)], 60);
     let points = run.xs().len();
-    let series_of = |scheme: Scheme| Scheme::ALL.iter().position(|other| *other == scheme);
+    let series_of = |scheme: Scheme| Scheme::BY_HASH.iter().position(|other| *other == scheme);
     let least = |n: f64| 1.0 / (n + 1.0);
     let most = |n: f64| n / (n + 1.0);
     for scheme in [Scheme::Ring, Scheme::Rendezvous, Scheme::Jump] {

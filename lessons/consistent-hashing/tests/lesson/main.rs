@@ -9,8 +9,7 @@ mod practice;
 mod stories;
 mod wipes;
 
-testkit::lesson_tests!(lesson_consistent_hashing::ENTRY, lacks {});
-testkit::late_message_test!(lesson_consistent_hashing, history_judge);
+testkit::lesson_tests!(lesson_consistent_hashing::ENTRY, lacks {}; history_judge);
 
 #[test]
 fn stories_and_solved_tasks_fit_a_phone() {

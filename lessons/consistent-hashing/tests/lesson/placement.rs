@@ -105,7 +105,7 @@ proptest! {
     #[test]
     fn replicas_are_distinct((names, _) in nodes(), wanted in 1..6_usize, hash: u64) {
         let refs: Vec<&str> = names.iter().map(String::as_str).collect();
-        for scheme in Scheme::ALL {
+        for scheme in Scheme::BY_HASH {
             let placement = Placement::new(scheme, &refs, settings(7)).expect("the size is right");
             let owner = placement.owner(hash);
             let replicas = placement.replicas(hash, owner, wanted, true);

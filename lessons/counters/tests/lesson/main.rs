@@ -1,5 +1,4 @@
 //! The tests that every lesson passes.
 #![cfg(not(target_arch = "wasm32"))]
 
-testkit::lesson_tests!(lesson_counters::ENTRY, lacks {});
-testkit::late_message_test!(lesson_counters, history_judge);
+testkit::lesson_tests!(lesson_counters::ENTRY, lacks {}; history_judge);

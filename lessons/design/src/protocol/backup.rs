@@ -19,7 +19,7 @@ pub fn on_message(shop: &Shop, entries_read: &mut u32, disk: &mut Disk, from: No
     match message {
         Message::Copy(end, orders) => {
             // A late answer of the old primary says nothing about positions in the new one's log.
-            if from == disk.primary() || shop.edition == 1 {
+            if from == disk.primary() || shop.edition.is_first() {
                 *entries_read = *end;
             }
             for order in orders.iter() {

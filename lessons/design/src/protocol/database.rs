@@ -239,7 +239,7 @@ impl Database {
             }
             (Message::Fetch(read), _) => cx.send(from, Message::Copy(length(disk), copy(shop, disk, read))),
             // A standby's log must stay a copy of the primary's.
-            (Message::Restore(orders), None) if disk.primary() == cx.me() || shop.edition == 1 => {
+            (Message::Restore(orders), None) if disk.primary() == cx.me() || shop.edition.is_first() => {
                 cx.note(Note::Restores { orders: orders.without(&disk.orders).count() });
                 orders.iter().for_each(|order| store(disk, order));
             }

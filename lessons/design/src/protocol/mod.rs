@@ -61,6 +61,7 @@ pub(crate) use replica::table_to_be;
 pub(crate) use server::{Server, WORKERS};
 pub(crate) use users::{GAP, RUSH_TIMES, Users};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 
@@ -103,7 +104,7 @@ pub struct Shop {
     pub(crate) variants: Variants<Variant>,
     /// In edition 1, the backup trusts a replaced primary, and a standby takes a restore. Editions 1 and 2 have the first
     /// edition of Raft.
-    pub(crate) edition: i64,
+    pub(crate) edition: Edition,
 }
 
 /// The memory of a part.
@@ -187,7 +188,7 @@ impl Protocol for Shop {
     }
 
     fn separates_slowness_from_drift(&self) -> bool {
-        self.edition >= 3
+        !self.edition.is_before(3)
     }
 
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {

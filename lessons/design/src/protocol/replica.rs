@@ -10,7 +10,7 @@
 use super::database::{append, store};
 use super::{Call, Disk, Entry, Message, Note, Orders, PRIMARY, Part, Shop, Timer};
 use ::raft::protocol::{self as raft, Command, Index, Key, Raft, Role};
-use engine::protocols::variants::Variants;
+use engine::protocols::Edition;
 use engine::sim::{Cx, Effects, Micros, NodeId, Protocol, TimerOp};
 use std::collections::VecDeque;
 
@@ -18,7 +18,7 @@ use std::collections::VecDeque;
 const ORDER: Key = Key(0);
 const DELETION: Key = Key(1);
 
-fn settings(edition: i64) -> Raft {
+fn settings(edition: Edition) -> Raft {
     let (servers, clients) = (3, 0);
     Raft {
         election_timeout_min: Micros::from_ms(300),
@@ -26,7 +26,7 @@ fn settings(edition: i64) -> Raft {
         pre_vote: true,
         check_quorum: true,
         no_op: true,
-        variants: if edition < 3 { raft::FIRST_EDITION } else { Variants::NONE },
+        edition: if edition.is_before(3) { Edition::FIRST } else { Edition::NEWEST },
         ..Raft::new(servers, clients)
     }
 }
@@ -75,7 +75,7 @@ pub fn covers(one: &Message, other: &Message) -> bool {
 
 /// Runs one of Raft's handlers with this node's clocks and random numbers.
 fn run<T>(
-    edition: i64,
+    edition: Edition,
     cx: &mut Cx<Shop>,
     effects: &mut Effects<Raft>,
     handler: impl FnOnce(&Raft, &mut Cx<Raft>) -> T,
@@ -89,7 +89,7 @@ fn run<T>(
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replica {
     /// The shop's edition.
-    edition: i64,
+    edition: Edition,
     node: raft::Node,
     waiting: VecDeque<Waiting>,
 }

@@ -14,4 +14,3 @@ testkit::lesson_tests!(
     lesson_design::ENTRY,
     lacks { Experiments: "its scorecard does the measuring", Curves: "it has no experiment" }
 );
-testkit::late_message_test!(lesson_design);

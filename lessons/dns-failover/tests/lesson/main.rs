@@ -2,4 +2,3 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 testkit::lesson_tests!(lesson_dns_failover::ENTRY, lacks {});
-testkit::late_message_test!(lesson_dns_failover);

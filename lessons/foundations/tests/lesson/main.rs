@@ -13,7 +13,6 @@ testkit::lesson_tests!(
         RuleForVariants: "each variant is the setting of a task",
     }
 );
-testkit::late_message_test!(lesson_foundations);
 
 #[test]
 fn stories_and_solved_tasks_fit_a_phone() {

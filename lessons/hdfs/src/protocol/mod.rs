@@ -50,6 +50,7 @@ mod tests;
 pub use message::{Call, Header, Message, Note, Order, Packet, Reply, Request, Timer};
 pub use state::{Block, DataNode, Disk, Entry, File, Job, NameNode, Node, Nodes, Phase, Replica, State};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Lie, Micros, NodeId, Protocol, Random};
 
@@ -95,8 +96,6 @@ pub enum Variant {
     DropsLast,
     /// Lease recovery also limits the length to a full block.
     Capped,
-    /// Placement counts racks without a living node too, and ignores the rack of a copy's source.
-    FirstEdition,
 }
 together!(Variant);
 
@@ -145,6 +144,8 @@ pub struct Hdfs {
     pub safe_mode: bool,
     /// The deviations from the correct protocol.
     pub variants: Variants<Variant>,
+    /// In edition 1, placement counts racks without a living node too, and ignores the rack of a copy's source.
+    pub edition: Edition,
 }
 
 impl Hdfs {
@@ -166,6 +167,7 @@ impl Hdfs {
             decommissioned: Nodes(0),
             safe_mode: true,
             variants: Variants::NONE,
+            edition: Edition::NEWEST,
         }
     }
 

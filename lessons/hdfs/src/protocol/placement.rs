@@ -28,7 +28,7 @@ impl Hdfs {
 
     /// The number of racks with a registered node that is neither dead nor decommissioned.
     pub(super) fn living_racks(&self, name: &NameNode) -> u16 {
-        if self.has(Variant::FirstEdition) {
+        if self.edition.is_first() {
             return self.racks;
         }
         // A nonce of zero means that the node has not registered.

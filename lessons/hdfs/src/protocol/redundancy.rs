@@ -132,7 +132,7 @@ impl Hdfs {
         // inside that rack.
         if let [first, second] = &mut chosen[..]
             && self.rack(*first) == self.rack(source)
-            && !self.has(Variant::FirstEdition)
+            && !self.edition.is_first()
         {
             core::mem::swap(first, second);
         }

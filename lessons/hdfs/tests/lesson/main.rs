@@ -4,5 +4,4 @@
 mod limits;
 mod racks;
 
-testkit::lesson_tests!(lesson_hdfs::ENTRY, lacks {});
-testkit::late_message_test!(lesson_hdfs, history_judge);
+testkit::lesson_tests!(lesson_hdfs::ENTRY, lacks {}; history_judge);

@@ -87,6 +87,7 @@ pub use server::Server;
 pub use swim::{Entry, Kind, Member, Packet, Probe, Status, Swim, Update};
 pub use watched::{DELAYS_MAX, LocalUs, Looks, Watched};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 
@@ -135,11 +136,6 @@ pub enum Variant {
 
 together!(Variant);
 
-/// In edition 1, a confirmation names no order, a server takes the acknowledgements of its earlier process, and the
-/// accrual detector can learn from a pause. This is a spare bit and not a [`Variant`], because released programs match
-/// that enum exhaustively.
-pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
-
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
     pub const ALL: [Self; 7] = [
@@ -172,6 +168,9 @@ pub struct Heartbeat {
     pub acts: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
+    /// In edition 1, a confirmation names no order, a server takes the acknowledgements of its earlier process, and the
+    /// accrual detector can learn from a pause.
+    pub edition: Edition,
 }
 
 impl From<Swim> for Heartbeat {
@@ -193,6 +192,7 @@ impl Heartbeat {
             accrual: None,
             acts: false,
             variants: Variants::NONE,
+            edition: Edition::NEWEST,
         }
     }
 
@@ -223,10 +223,6 @@ impl Heartbeat {
     /// Every server.
     pub fn server_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(NodeId)
-    }
-
-    fn is_first_edition(&self) -> bool {
-        self.variants.contains(FIRST_EDITION)
     }
 }
 
@@ -274,7 +270,7 @@ impl Protocol for Heartbeat {
     }
 
     fn separates_slowness_from_drift(&self) -> bool {
-        !self.is_first_edition()
+        !self.edition.is_first()
     }
 
     fn boot(&self, (): &mut (), cx: &mut Cx<Self>) -> Node {

@@ -84,7 +84,7 @@ impl Heartbeat {
         let now = self.clock_us(cx);
         // Just after a pause of the monitor, the gaps between arrivals say nothing about the server. A heartbeat
         // that has waited can be read before the look that notices the pause.
-        let has_just_resumed = !self.is_first_edition() && self.notices_pause(&monitor.looks, self.look_every(), cx);
+        let has_just_resumed = !self.edition.is_first() && self.notices_pause(&monitor.looks, self.look_every(), cx);
         let learns = !has_just_resumed && !self.is_quiet(&monitor.looks, cx);
         let server = &mut monitor.servers[from.index()];
         let ends_suspicion = match &self.accrual {

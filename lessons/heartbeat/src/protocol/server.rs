@@ -49,7 +49,7 @@ impl Heartbeat {
     /// The monitor lived when it answered, so it lived after the heartbeat was sent.
     pub(super) fn on_ack(&self, server: &mut Server, node: NodeId, sent_at: LocalUs, cx: &mut Cx<Self>) {
         // The answer to an earlier process may be of any age, and this one knows no delay yet to compare it with.
-        if sent_at < server.booted_at && !self.is_first_edition() {
+        if sent_at < server.booted_at && !self.edition.is_first() {
             return;
         }
         let now = self.clock_us(cx);
@@ -68,7 +68,7 @@ impl Heartbeat {
             cx.disarm(Timer::Beat);
             cx.note(Note::StoppedAsTold);
         }
-        let confirmation = if self.is_first_edition() { Message::Stopped } else { Message::StoppedFor { heard } };
+        let confirmation = if self.edition.is_first() { Message::Stopped } else { Message::StoppedFor { heard } };
         cx.send(from, confirmation);
     }
 }

@@ -8,4 +8,3 @@ testkit::lesson_tests!(
     lesson_heartbeat::ENTRY,
     lacks { StageTerms: "its glossary names no role, badge or timer of a node" }
 );
-testkit::late_message_test!(lesson_heartbeat);

@@ -4,5 +4,4 @@
 mod known;
 mod practice;
 
-testkit::lesson_tests!(lesson_isolation::ENTRY, lacks {});
-testkit::late_message_test!(lesson_isolation, history_judge);
+testkit::lesson_tests!(lesson_isolation::ENTRY, lacks {}; history_judge);

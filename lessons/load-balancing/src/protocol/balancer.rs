@@ -205,7 +205,7 @@ impl Balancing {
         if seats != balancer.seats {
             // A new round begins. Without saved credit, every change would favour the first servers.
             for it in &mut balancer.backends {
-                if !has(Variant::StartsOver) {
+                if !has(Variant::StartsOver) && !self.edition.is_first() {
                     it.saved += (it.credit * SAVED_PER_REQUEST).div_euclid(balancer.price);
                 }
                 it.credit = 0;

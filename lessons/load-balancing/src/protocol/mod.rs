@@ -47,6 +47,7 @@ pub use pick::{Candidate, Policy, WEIGHT_MAX};
 pub use server::{HANG, QUICK_ERROR, Server};
 pub use user::{DEADLINE, User};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Latency, Micros, NodeId, Protocol};
 
@@ -151,6 +152,8 @@ pub struct Balancing {
     pub report: Micros,
     /// The deviations from the correct rules.
     pub variants: Variants<Variant>,
+    /// Edition 1 acts as [`Variant::StartsOver`] does.
+    pub edition: Edition,
 }
 
 /// The state of a node.

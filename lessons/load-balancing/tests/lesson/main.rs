@@ -4,4 +4,3 @@
 mod turns;
 
 testkit::lesson_tests!(lesson_load_balancing::ENTRY, lacks {});
-testkit::late_message_test!(lesson_load_balancing);

@@ -63,6 +63,7 @@ pub use message::{Access, Attempt, Claim, Grant, Message, Note, Reply, Request, 
 pub use queue::{entry_name, session_timeout};
 pub use state::{Book, Disk, Entry, Node, Phase, Server, Store, Visitor, Watches, Worker};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 
@@ -99,10 +100,6 @@ pub enum Variant {
 }
 
 together!(Variant);
-
-/// In editions 1 and 2, a change of drift also rescales a slow node's delay. This is a spare bit and not a [`Variant`], because
-/// it is no part of the algorithm.
-pub(crate) const DRIFT_RESCALES_SLOWNESS: Variants<Variant> = Variants::of_bits(1 << 63);
 
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
@@ -168,8 +165,8 @@ pub struct Locks {
     pub herd: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// Whether the service looks for the GUID instead of the worker, as in links of version 1. ZooKeeper does not.
-    pub first_edition: bool,
+    /// In edition 1, the service looks for the GUID instead of the worker. ZooKeeper does not.
+    pub edition: Edition,
 }
 
 impl Locks {
@@ -196,7 +193,7 @@ impl Locks {
             checks: true,
             herd: false,
             variants: Variants::NONE,
-            first_edition: false,
+            edition: Edition::NEWEST,
         }
     }
 
@@ -269,7 +266,7 @@ impl Protocol for Locks {
     }
 
     fn separates_slowness_from_drift(&self) -> bool {
-        !self.variants.contains(DRIFT_RESCALES_SLOWNESS)
+        !self.edition.is_before(3)
     }
 
     fn boot(&self, disk: &mut Disk, cx: &mut Context) -> Node {

@@ -26,7 +26,7 @@ impl Locks {
     /// Step 1: creates an entry that ends with its session. A repeated request creates another one.
     pub(super) fn on_create(&self, book: &mut Book, owner: Claim, sent: Micros, cx: &mut Context) {
         let token = match book.token_of(owner) {
-            Some(token) if self.first_edition && !self.variants.has(Variant::NoGuid) => token,
+            Some(token) if self.edition.is_first() && !self.variants.has(Variant::NoGuid) => token,
             _ if book.entries.len() < ENTRIES_MAX => lease::issue(book, owner, cx),
             _ => return cx.send(owner.worker, Message::Busy),
         };
@@ -36,7 +36,7 @@ impl Locks {
 
     /// Whether a worker looks for its own GUID in the queue.
     pub(super) fn looks_for_guid(&self) -> bool {
-        self.mode == Mode::Queue && !self.first_edition && !self.variants.has(Variant::NoGuid)
+        self.mode == Mode::Queue && !self.edition.is_first() && !self.variants.has(Variant::NoGuid)
     }
 
     /// Step 1 had no reply. The entry may exist all the same, and only the queue can tell.
@@ -59,7 +59,7 @@ impl Locks {
 
     /// Step 2 sets no watch. A watch on the whole list would wake every waiter at each change.
     pub(super) fn on_list(&self, book: &Book, from: NodeId, token: Token, cx: &mut Context) {
-        let message = match self.first_edition {
+        let message = match self.edition.is_first() {
             true => Message::Listed(token, tokens(&book.entries)),
             false => Message::Children(token, book.entries.clone()),
         };

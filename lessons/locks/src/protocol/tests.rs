@@ -173,7 +173,7 @@ fn after_a_lost_reply_the_worker_finds_its_guid_in_the_queue() {
     let notes = queued(blind, &lost_reply);
     assert!(has(&notes, Note::Watching(34, 33)) && !has(&notes, Note::Holds(34)));
 
-    let first = Locks { first_edition: true, ..correct };
+    let first = Locks { edition: Edition::FIRST, ..correct };
     let notes = queued(first, &lost_reply);
     assert!(has(&notes, Note::Wrote(33, 0, 1)) && !has(&notes, Note::Found(33)));
 }

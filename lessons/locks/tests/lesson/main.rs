@@ -5,5 +5,4 @@ mod drift;
 mod late;
 mod practice;
 
-testkit::lesson_tests!(lesson_locks::ENTRY, lacks {});
-testkit::late_message_test!(lesson_locks, history_judge);
+testkit::lesson_tests!(lesson_locks::ENTRY, lacks {}; history_judge);

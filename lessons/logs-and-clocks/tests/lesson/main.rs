@@ -4,4 +4,3 @@
 mod practice;
 
 testkit::lesson_tests!(lesson_logs_and_clocks::ENTRY, lacks {});
-testkit::late_message_test!(lesson_logs_and_clocks);

@@ -6,7 +6,7 @@ use engine::sim::Cx;
 impl MessageLog {
     pub(super) fn fetch(&self, disk: &Disk, is_periodic: bool, cx: &mut Cx<Self>) {
         if let Some(leader) = disk.view.leader {
-            let disk_id = disk.id.filter(|_| !self.is_first_edition);
+            let disk_id = disk.id.filter(|_| !self.edition.is_first());
             cx.send(leader, Message::Fetch { epoch: disk.view.epoch, end: disk.end(), is_periodic, disk_id });
         }
     }

@@ -57,6 +57,7 @@ mod state;
 pub use message::{Message, Note, Request, Timer};
 pub use state::{Consumer, Disk, Entry, Leader, LogEnd, Node, NodeSet, Producer, View};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::Variants;
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 
@@ -95,7 +96,7 @@ pub struct MessageLog {
     pub timeout: Micros,
     pub variants: Variants<Variant>,
     /// In edition 1, a fetch does not name its sender's disk.
-    pub is_first_edition: bool,
+    pub edition: Edition,
 }
 
 impl MessageLog {

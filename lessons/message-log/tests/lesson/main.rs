@@ -6,4 +6,3 @@ mod practice;
 mod wipes;
 
 testkit::lesson_tests!(lesson_message_log::ENTRY, lacks {});
-testkit::late_message_test!(lesson_message_log);

@@ -78,6 +78,7 @@ pub use rules::{HOUR, Rule, WINDOW};
 pub use server::{STUCK, SWALLOWS, Server};
 pub use users::{PATIENCE, Users};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 
@@ -111,10 +112,6 @@ pub enum Variant {
 }
 
 together!(Variant);
-
-/// In edition 1, a sample of any age counts as an answer, and a window may reach across a gap or a restart. This is a
-/// spare bit and not a [`Variant`], because released programs match that enum exhaustively.
-pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
 
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
@@ -151,6 +148,8 @@ pub struct Monitoring {
     pub is_eager: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
+    /// In edition 1, a sample of any age counts as an answer, and a window may reach across a gap or a restart.
+    pub edition: Edition,
 }
 
 impl Monitoring {
@@ -166,6 +165,7 @@ impl Monitoring {
             pending_for: Micros::ZERO,
             is_eager: false,
             variants: Variants::NONE,
+            edition: Edition::NEWEST,
         }
     }
 
@@ -201,10 +201,6 @@ impl Monitoring {
             Alert::Unhealthy { .. } => false,
             Alert::Errors | Alert::FastBurn | Alert::SlowBurn | Alert::FullSoon { .. } => true,
         }
-    }
-
-    fn is_first_edition(&self) -> bool {
-        self.variants.contains(FIRST_EDITION)
     }
 }
 
@@ -278,7 +274,7 @@ impl Protocol for Monitoring {
     }
 
     fn separates_slowness_from_drift(&self) -> bool {
-        !self.is_first_edition()
+        !self.edition.is_first()
     }
 
     fn boot(&self, _: &mut Disk, cx: &mut Cx<Self>) -> Node {

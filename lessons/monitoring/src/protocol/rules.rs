@@ -75,7 +75,7 @@ impl Monitoring {
         let allowed = weighted(grown.requests, window) * u128::from(limit_ppm);
         let lacks_failure = self.variants.has(Variant::NeedsOneFailure) && grown.failed == 0;
         let is_over = failed > allowed && !lacks_failure;
-        if is_over || self.is_first_edition() {
+        if is_over || self.edition.is_first() {
             return (is_over || grown.over >= window).then_some(is_over);
         }
         if grown.over > window + FRESH {

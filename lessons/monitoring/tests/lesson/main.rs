@@ -7,4 +7,3 @@ testkit::lesson_tests!(
     lesson_monitoring::ENTRY,
     lacks { StageTerms: "its glossary names no role, badge or timer of a node" }
 );
-testkit::late_message_test!(lesson_monitoring);

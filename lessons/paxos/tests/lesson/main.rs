@@ -9,8 +9,7 @@ mod paper;
 mod plans;
 mod practice;
 
-testkit::lesson_tests!(lesson_paxos::ENTRY, lacks {});
-testkit::late_message_test!(lesson_paxos, history_judge);
+testkit::lesson_tests!(lesson_paxos::ENTRY, lacks {}; history_judge);
 
 #[test]
 fn stories_and_solved_tasks_fit_a_phone() {

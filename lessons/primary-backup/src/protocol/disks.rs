@@ -12,11 +12,15 @@ use super::{Context, Disk, Keeper, Message, PrimaryBackup, Replica, Variant, Vie
 use engine::sim::NodeId;
 
 impl PrimaryBackup {
+    pub(super) fn disks_have_identity(&self) -> bool {
+        !self.variants.has(Variant::NoDiskIdentity) && !self.edition.is_first()
+    }
+
     /// Gives an empty disk its identity.
     pub(super) fn identify(&self, disk: &mut Disk, cx: &mut Context) {
         if disk.identity.is_none() {
             let is_after_start_of_run = cx.monotonic_us() > 0;
-            disk.is_new = is_after_start_of_run && !self.variants.has(Variant::NoDiskIdentity);
+            disk.is_new = is_after_start_of_run && self.disks_have_identity();
             disk.identity = Some(match disk.is_new {
                 true => cx.random().between(1, u64::MAX),
                 false => 0,

@@ -10,7 +10,7 @@
 
 use super::message::{Message, Note, Timer, View, ViewNumber};
 use super::state::{Book, Disk, EVENTS_MAX, Event, Happened, Keeper};
-use super::{Context, PrimaryBackup, Variant};
+use super::{Context, PrimaryBackup};
 use engine::sim::NodeId;
 
 impl PrimaryBackup {
@@ -108,7 +108,7 @@ impl PrimaryBackup {
         (from, seen, sync): (NodeId, ViewNumber, ViewNumber),
         cx: &mut Context,
     ) {
-        if self.variants.has(Variant::NoDiskIdentity) && has_lost_its_disk(book, from, seen, sync) {
+        if !self.disks_have_identity() && has_lost_its_disk(book, from, seen, sync) {
             // It gets no view: with an empty log it would serve nothing.
             return self.on_emptied(keeper, book, from, cx);
         }

@@ -67,6 +67,7 @@ mod writes;
 pub use message::{Index, Message, Note, Record, Timer, View, ViewNumber};
 pub use state::{Book, Disk, Event, Happened, Keeper, Node, Replica};
 
+use engine::protocols::Edition;
 use engine::protocols::served::{Asked, Served, Server, ServerCx};
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Micros, NodeId};
@@ -178,6 +179,8 @@ pub struct PrimaryBackup {
     pub forgets_view: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
+    /// Edition 1 acts as [`Variant::NoDiskIdentity`] does.
+    pub edition: Edition,
 }
 
 impl PrimaryBackup {
@@ -198,6 +201,7 @@ impl PrimaryBackup {
             restores: false,
             forgets_view: false,
             variants: Variants::NONE,
+            edition: Edition::NEWEST,
         }
     }
 

@@ -4,8 +4,7 @@
 mod assumptions;
 mod logs;
 
-testkit::lesson_tests!(lesson_primary_backup::ENTRY, lacks {});
-testkit::late_message_test!(lesson_primary_backup, history_judge);
+testkit::lesson_tests!(lesson_primary_backup::ENTRY, lacks {}; history_judge);
 
 #[test]
 fn no_plate_says_that_all_have_a_write_which_a_backup_lacks() {

@@ -4,5 +4,4 @@
 mod practice;
 mod wipes;
 
-testkit::lesson_tests!(lesson_quorum_replication::ENTRY, lacks {});
-testkit::late_message_test!(lesson_quorum_replication, history_judge);
+testkit::lesson_tests!(lesson_quorum_replication::ENTRY, lacks {}; history_judge);

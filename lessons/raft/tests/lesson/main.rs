@@ -13,8 +13,7 @@ mod practice;
 mod stories;
 mod why;
 
-testkit::lesson_tests!(lesson_raft::ENTRY, lacks {});
-testkit::late_message_test!(lesson_raft, history_judge);
+testkit::lesson_tests!(lesson_raft::ENTRY, lacks {}; history_judge);
 
 #[test]
 fn stories_and_solved_tasks_fit_a_phone() {

@@ -6,7 +6,8 @@ use engine::sim::Micros;
 #[test]
 fn its_writes_count_upwards_and_its_link_is_short() {
     for again in [false, true] {
-        let mut run = kit::entry::living_run(&lesson_raft::OPENING, again).unwrap();
+        let mut run =
+            kit::entry::living_run(&lesson_raft::OPENING, lesson_raft::OPENING.first_params(), 1, again).unwrap();
         // More than ten minutes on the page.
         run.advance(Micros::from_s(20), 100_000);
         let rows = run.events(None, 10_000, None, &[kit::session::EventKind::Client], Lang::En);

@@ -8,7 +8,7 @@
 use super::payments::Payments;
 use crate::protocol::Variant;
 use crate::protocol::policy::idempotency::Key;
-use crate::protocol::{BACKUP, BudgetRule, Call, KEY_IN_MEMORY, Node, Note, Reply, Retry, Stage, Timer};
+use crate::protocol::{BACKUP, BudgetRule, Call, Node, Note, Reply, Retry, Stage, Timer};
 use crate::view::name;
 use engine::checks::{Monitor, Signal};
 use engine::i18n::{Text, say, text};
@@ -40,7 +40,7 @@ pub(super) fn charged_twice(
         return Some(what);
     }
     let (en, zh, kept_for) = (what.en, what.zh, short(retry.keep_keys_for));
-    if retry.variants.contains(KEY_IN_MEMORY) {
+    if retry.variants.has(Variant::KeyInMemory) {
         return Some(Text::made(
             format!("{en} It had forgotten the key, which it keeps only in memory, and for at most {kept_for}."),
             format!("{zh}它只把幂等键记在内存里，最多保留 {kept_for}，当时已经忘了这个键。"),

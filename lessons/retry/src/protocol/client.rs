@@ -258,7 +258,7 @@ impl Retry {
             (Request::Pay { .. }, _) if self.backup => {
                 op.stage = Stage::AtBackup(why);
                 // The backup may keep the payment even if its answer never comes.
-                op.unknown |= !self.is_before_third_edition();
+                op.unknown |= !self.edition.is_before(3);
                 cx.note(Note::AskedBackup { sequence });
                 let call = self.call_of(op, cx.me());
                 cx.send(BACKUP, call);
@@ -392,12 +392,12 @@ impl Retry {
     ) -> bool {
         let sequence = op.sequence;
         // The call to the backup has the number of the last attempt, so only the sender tells the refusals apart.
-        let counts_for_backup = from == BACKUP || self.is_before_third_edition();
+        let counts_for_backup = from == BACKUP || self.edition.is_before(3);
         match op.stage {
             Stage::Calling if attempt >= op.round_from => {
                 op.turned_away += 1;
                 cx.note(Note::TurnedAway { sequence });
-                if self.is_before_third_edition() && op.attempts == op.turned_away {
+                if self.edition.is_before(3) && op.attempts == op.turned_away {
                     // This is wrong if the network has duplicated a call or a refusal.
                     op.unknown = false;
                 }

@@ -90,6 +90,7 @@ pub use operator::{CALM_AFTER, LOG_MAX};
 pub use service::EPOCH_S;
 pub use state::{Backup, Budget, Client, Disk, Job, Node, Op, Operator, Service, Stage};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 use policy::backoff::{Backoff, Growth, Jitter};
@@ -118,19 +119,11 @@ pub enum Variant {
     /// A client retries only unanswered requests. This changes nothing: an answered request is
     /// already finished.
     AnswerChecked,
+    /// The service's keys do not survive a restart.
+    KeyInMemory,
 }
 
 together!(Variant);
-
-/// In edition 1, clients measure time by their wall clocks. This is a spare bit and not a [`Variant`], because released
-/// programs match that enum exhaustively.
-pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
-
-/// In editions 1 and 2, a client may report "no charge" although a copy of its payment can still be charged.
-pub(crate) const BEFORE_THIRD_EDITION: Variants<Variant> = Variants::of_bits(1 << 62);
-
-/// The broken variant `key-in-memory`: the service's keys do not survive a restart.
-pub(crate) const KEY_IN_MEMORY: Variants<Variant> = Variants::of_bits(1 << 61);
 
 impl Variant {
     /// The variants that have a name on the page, the correct protocol first.
@@ -214,6 +207,9 @@ pub struct Retry {
     pub in_step: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
+    /// In edition 1, clients measure time by their wall clocks. In editions 1 and 2, a client may report "no charge"
+    /// although a copy of its payment can still be charged.
+    pub edition: Edition,
 }
 
 impl Retry {
@@ -251,6 +247,7 @@ impl Retry {
             client_period: Micros::ZERO,
             in_step: false,
             variants: Variants::NONE,
+            edition: Edition::NEWEST,
         }
     }
 
@@ -320,17 +317,9 @@ impl Retry {
         Some(BreakerRule { open_for, ..rule })
     }
 
-    fn is_before_third_edition(&self) -> bool {
-        self.variants.contains(BEFORE_THIRD_EDITION)
-    }
-
     /// The time by which a client measures how long something has taken.
     fn elapsed(&self, cx: &Cx<Self>) -> Micros {
-        let is_first_edition = self.variants.contains(FIRST_EDITION);
-        match is_first_edition {
-            true => clock(cx),
-            false => cx.monotonic(),
-        }
+        if self.edition.is_first() { clock(cx) } else { cx.monotonic() }
     }
 }
 
@@ -353,7 +342,7 @@ impl Protocol for Retry {
     }
 
     fn separates_slowness_from_drift(&self) -> bool {
-        !self.is_before_third_edition()
+        !self.edition.is_before(3)
     }
 
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {

@@ -5,7 +5,7 @@ use super::message::answer;
 use super::policy::http_date;
 use super::policy::idempotency::Ledger;
 use super::state::{Disk, Job, Service};
-use super::{Answer, Call, KEY_IN_MEMORY, Note, Request, Retry, RetryAfterForm, Timer, clock};
+use super::{Answer, Call, Note, Request, Retry, RetryAfterForm, Timer, Variant, clock};
 use engine::sim::{Cx, NodeId};
 
 /// The moment of Unix time at which every run starts, in seconds: 1 January 2026, 00:00:00 GMT.
@@ -13,7 +13,7 @@ pub const EPOCH_S: i64 = 1_767_225_600;
 
 impl Retry {
     pub(super) fn boot_service(&self, disk: &mut Disk) -> Service {
-        if self.variants.contains(KEY_IN_MEMORY) {
+        if self.variants.has(Variant::KeyInMemory) {
             disk.receipts = Ledger::default();
         }
         Service {

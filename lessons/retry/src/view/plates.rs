@@ -9,8 +9,8 @@ use super::{DETAILED_MAX, burst, is_open, measured, tints};
 use crate::protocol::policy::breaker::{Breaker, BreakerState};
 use crate::protocol::policy::idempotency::Key;
 use crate::protocol::{
-    BACKUP, Budget, Call, Client, FIRST_CLIENT, KEY_IN_MEMORY, Message, Node, OPERATOR, Op, Request, Retry, SERVICE,
-    Stage, Timer, Variant,
+    BACKUP, Budget, Call, Client, FIRST_CLIENT, Message, Node, OPERATOR, Op, Request, Retry, SERVICE, Stage, Timer,
+    Variant,
 };
 use crate::story::goodput_percent;
 use engine::i18n::{Lang, say};
@@ -166,7 +166,7 @@ fn ledger_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fac
         charges.push(Piece::Words(say!(lang, "for {paid} payments", "对应 {paid} 笔付款")));
     }
     let mut keys = Fact::new("keys", lang.pick("keys", "键"), keys);
-    keys.durable = !world.protocol().variants.contains(KEY_IN_MEMORY);
+    keys.durable = !world.protocol().variants.has(Variant::KeyInMemory);
     let keys = (keys.durable || service.is_some()).then_some(keys);
     keys.into_iter().chain([Fact::new("charges", lang.pick("charged", "已扣款"), charges).on_disk()]).collect()
 }

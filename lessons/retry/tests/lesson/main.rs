@@ -11,7 +11,6 @@ mod practice;
 mod why;
 
 testkit::lesson_tests!(lesson_retry::ENTRY, lacks {});
-testkit::late_message_test!(lesson_retry);
 
 #[test]
 fn stories_and_solved_tasks_fit_a_phone() {

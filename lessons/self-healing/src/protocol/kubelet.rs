@@ -4,7 +4,7 @@
 //! the answer, if one comes. At the timeout, `judge` counts the results, and kills. Starts are left to `review`.
 
 use super::process::NO_PEER;
-use super::{Cause, Child, Disk, FIRST_EDITION, Healing, Message, Note, Status, Timer, Variant};
+use super::{Cause, Child, Disk, Healing, Message, Note, Status, Timer, Variant};
 use engine::sim::{Cx, Micros, NodeId};
 
 /// The number of outcomes that are kept for each worker.
@@ -146,7 +146,7 @@ impl Healing {
                 let probes = &mut kubelet.probes[id.index()];
                 // If this timer fires early, the last round is never judged. Its answer still ends the misses in a row.
                 let was_answered = matches!(probes.pending, Some(Outcome::Ready | Outcome::Unready));
-                if was_answered && !self.is_first_edition() {
+                if was_answered && !self.edition.is_first() {
                     probes.misses = 0;
                 }
                 probes.pending = Some(Outcome::Missed);
@@ -155,10 +155,6 @@ impl Healing {
         }
         cx.arm(Timer::Timeout, self.probing.timeout);
         cx.arm(Timer::Probe, self.probing.period);
-    }
-
-    fn is_first_edition(&self) -> bool {
-        self.variants.contains(FIRST_EDITION)
     }
 
     fn is_probed(&self, child: &Child) -> bool {

@@ -66,6 +66,7 @@ pub use reconcile::{CACHES, CONTROLLERS, Cache, Host, Reconciling, STORE};
 pub use service::{Balancer, Database};
 pub use supervisor::{Strategy, Tree};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 
@@ -99,10 +100,6 @@ pub enum Variant {
 }
 
 together!(Variant);
-
-/// In edition 1, a round of probes that ends without its timeout loses its answers. This is a spare bit and not a
-/// [`Variant`], because released programs match that enum exhaustively.
-pub(crate) const FIRST_EDITION: Variants<Variant> = Variants::of_bits(1 << 63);
 
 impl Variant {
     /// The variants that the page offers by name.
@@ -143,6 +140,8 @@ pub struct Healing {
     pub reconciling: Reconciling,
     /// The deviations from the correct protocol.
     pub variants: Variants<Variant>,
+    /// In edition 1, a round of probes that ends without its timeout loses its answers.
+    pub edition: Edition,
 }
 
 /// Durable state. Each kind of node uses only its own fields.
@@ -220,7 +219,7 @@ impl Protocol for Healing {
     }
 
     fn separates_slowness_from_drift(&self) -> bool {
-        !self.variants.contains(FIRST_EDITION)
+        !self.edition.is_first()
     }
 
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {

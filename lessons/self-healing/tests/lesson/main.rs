@@ -4,4 +4,3 @@
 mod limits;
 
 testkit::lesson_tests!(lesson_self_healing::ENTRY, lacks {});
-testkit::late_message_test!(lesson_self_healing);

@@ -1,5 +1,4 @@
 //! The tests that every lesson passes.
 #![cfg(not(target_arch = "wasm32"))]
 
-testkit::lesson_tests!(lesson_shared_memory::ENTRY, lacks {});
-testkit::late_message_test!(lesson_shared_memory, history_judge);
+testkit::lesson_tests!(lesson_shared_memory::ENTRY, lacks {}; history_judge);

@@ -3,8 +3,7 @@
 
 mod practice;
 
-testkit::lesson_tests!(lesson_transactions::ENTRY, lacks {});
-testkit::late_message_test!(lesson_transactions, history_judge);
+testkit::lesson_tests!(lesson_transactions::ENTRY, lacks {}; history_judge);
 
 #[test]
 fn a_forgotten_vote_still_counts_and_the_stage_names_the_total_of_the_alarm() {

@@ -10,8 +10,7 @@ mod practice;
 mod three_generals;
 mod tracks;
 
-testkit::lesson_tests!(lesson_voting::ENTRY, lacks {});
-testkit::late_message_test!(lesson_voting, history_judge);
+testkit::lesson_tests!(lesson_voting::ENTRY, lacks {}; history_judge);
 
 #[test]
 fn stories_and_solved_tasks_fit_a_phone() {

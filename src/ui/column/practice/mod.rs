@@ -13,7 +13,7 @@ use crate::i18n::Lang;
 use crate::lessons;
 use crate::session::Session;
 use crate::sim::NodeId;
-use crate::ui::browser::chunks::{PRACTICE_CHUNK, Slot, use_chunks};
+use crate::ui::browser::chunks::{Chunk, Slot, use_chunks};
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::model::command::Command;
@@ -90,7 +90,7 @@ pub(in crate::ui) fn quiz_page(route: &LessonRoute) -> Option<Html> {
 #[component]
 pub fn Loader(props: &Props) -> Html {
     let tab = || Some((PRACTICE_SLOT.get()?.tab)(props.clone()));
-    use_chunks(&[PRACTICE_CHUNK]).or_else(tab).unwrap_or_default()
+    use_chunks(&[Chunk::Practice]).or_else(tab).unwrap_or_default()
 }
 
 /// The tab, once the lesson's questions have loaded too.

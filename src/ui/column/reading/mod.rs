@@ -15,7 +15,7 @@ mod stories;
 use super::question::question;
 use crate::homework::course::Part;
 use crate::strings::Strings;
-use crate::ui::browser::chunks::{READING_CHUNK, Slot, use_chunks};
+use crate::ui::browser::chunks::{Chunk, Slot, use_chunks};
 use crate::ui::browser::prose::Prose;
 use crate::ui::model::route::LessonRoute;
 use yew::prelude::*;
@@ -37,7 +37,7 @@ pub(super) fn at_story(lesson: &'static str, prose: Prose, course: Option<&Part>
 #[component]
 fn Loader(props: &page::Props) -> Html {
     let page = || Some(READING_SLOT.get()?(props.source.clone()));
-    use_chunks(&[READING_CHUNK]).or_else(page).unwrap_or_default()
+    use_chunks(&[Chunk::Reading]).or_else(page).unwrap_or_default()
 }
 
 /// A question for each common mistake, with its answer.

@@ -3,7 +3,7 @@
 use super::{View, stage};
 use crate::i18n::fill;
 use crate::strings::PlayStrings;
-use crate::ui::browser::chunks::PRACTICE_CHUNK;
+use crate::ui::browser::chunks::Chunk;
 use crate::ui::column::practice::PRACTICE_SLOT;
 use crate::ui::model::command::Command;
 use yew::prelude::*;
@@ -12,7 +12,7 @@ pub fn picture(view: &View) -> Option<Html> {
     let node = view.player.panels().viewpoint()?;
     let content = match PRACTICE_SLOT.get() {
         Some(parts) => (parts.as_node)(&**view.player.run().borrow(), node, view.lang),
-        None => view.loading(&[PRACTICE_CHUNK]),
+        None => view.loading(&[Chunk::Practice]),
     };
     let label = PlayStrings::of(view.lang).see_as;
     let content = html! { <>{ stage::styles() }<div class="as-node" role="group" aria-label={label} tabindex="0">{ content }</div></> };

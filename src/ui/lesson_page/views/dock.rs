@@ -11,7 +11,7 @@ use crate::ui::model::modes::{Mode, TASKS_TAB};
 use crate::ui::model::player::playground::WITHOUT_SAFEGUARD;
 use crate::ui::model::player::{PageKind, cards};
 use crate::ui::stage::transport::{self, Speeds, play_button};
-use crate::ui::widgets::icons::{PlaySign, Sign, icon};
+use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 static AGAIN: Text = Text::new("Show again", "重放");
@@ -118,7 +118,7 @@ pub fn undo_button(view: &View) -> Html {
     html! {
         <button type="button" class="btn" data-role="undo" aria-keyshortcuts="u" onclick={view.send(Command::Undo)}
             aria-disabled={(!view.player.can_undo()).to_string()}>
-            { PlaySign::Undo.icon() }<span>{ PlayStrings::of(view.lang).undo }</span>
+            { icon(Sign::Undo) }<span>{ PlayStrings::of(view.lang).undo }</span>
         </button>
     }
 }

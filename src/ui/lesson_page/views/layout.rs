@@ -4,8 +4,8 @@ use super::{View, column, dock, late_views, stage, strip, warnings};
 use crate::session::LinkError;
 use crate::strings::Strings;
 use crate::strings::values::link_error;
+use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::chunks::Slot;
-use crate::ui::browser::chunks::{Chunk, STORY_CHUNK};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::column::tracks::running_track;
 use crate::ui::lesson_page::tools_chunk::TOOLS_SLOT;
@@ -107,7 +107,7 @@ pub fn overlays(view: &View) -> Html {
         (None, _) if !view.player.overlays().is_tray_open() => Html::default(),
         (Some(Overlay::AddToMyStory), tools) => match tools.and(ADDING_SLOT.get()) {
             Some(dialog) => dialog(view),
-            None => view.loading_over_page(&[STORY_CHUNK, Chunk::Tools], &view.on.close),
+            None => view.loading_over_page(&[Chunk::Story, Chunk::Tools], &view.on.close),
         },
         (_, Some(tools)) => (tools.tray_and_dialog)(view),
         (Some(_), None) => view.loading_over_page(&[Chunk::Tools], &view.on.close),

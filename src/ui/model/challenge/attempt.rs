@@ -56,7 +56,7 @@ pub struct Attempt {
 pub(super) fn open(system: System, opening: &Opening, model: &Params) -> Box<dyn Session> {
     let System { challenge, round, patch } = system;
     let has_editions = opening.params.iter().any(|spec| spec.key == EDITION);
-    let edition = if has_editions { format!("{EDITION}={}", model.edition(opening.params)) } else { String::new() };
+    let edition = if has_editions { format!("{EDITION}={}", model.edition(opening.params).0) } else { String::new() };
     let settings = [challenge.settings, round.settings, patch.map_or("", |patch| patch.settings), &edition];
     let run = setup::open(opening, challenge.first.task, &settings);
     let mut run = run.and_then(|run| judging_task(&*run, round.task)).expect("every system opens in the tests");

@@ -10,7 +10,7 @@ use super::editor::{Editor, Tested, Trend};
 use super::part::{Part, chosen};
 use crate::homework::briefs::Wording;
 use crate::lessons::design::scorecard::{Address, Choice, Choices, Cure, Incident, Level, SEED, Trial};
-use crate::ui::model::route::asks_designer;
+use crate::ui::model::route::Route;
 
 fn level(number: u8) -> Level {
     Level::numbered(number).unwrap()
@@ -38,10 +38,14 @@ fn an_address_opens_what_it_was_made_of() {
         for choices in [Choices::default(), level.solution()] {
             let address = Address { cell: Some(level.incidents()[0]), is_watched: true, ..Address::of(level, choices) };
             let hash = address.hash(Some("l=design&v=1"));
-            assert!(asks_designer(&hash), "{hash}");
+            assert!(opens_designer(&hash), "{hash}");
             assert_eq!(Asked::read(hash.split_once('?').unwrap().1).map(|it| other.open(it)), Ok(address));
         }
     }
+}
+
+fn opens_designer(hash: &str) -> bool {
+    matches!(Route::parse(hash), Route::Designer(_))
 }
 
 #[test]
@@ -50,7 +54,7 @@ fn only_levels_open_the_designer() {
         ["#/design", "#/design/", "#/design。", "#/lesson/design?task=level-2", "#/lesson/design?show=task.level-2"];
     let other =
         ["#/lesson/design", "#/lesson/design?task=one-crash", "#/lesson/raft?task=level-2", "#/designs", "#/design/x"];
-    assert_eq!((own.map(asks_designer), other.map(asks_designer)), ([true; 5], [false; 5]));
+    assert_eq!((own.map(opens_designer), other.map(opens_designer)), ([true; 5], [false; 5]));
     assert_eq!(Asked::read("show=task.level-2").unwrap().choices, Some(level(2).solution()));
     assert_eq!(Asked::read("task=level-2&lang=zh-CN").unwrap(), Asked { level: Some(level(2)), ..Asked::default() });
 }

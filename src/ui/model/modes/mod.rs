@@ -19,7 +19,7 @@ mod tests;
 use crate::lessons::Opening;
 use crate::session::{Params, Session};
 pub use arrival::Arrival;
-use kit::entry::living_run_with;
+use kit::entry::living_run;
 use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use owned::Owner;
@@ -185,7 +185,7 @@ impl Modes {
         let lesson = self.lesson?;
         let is_set_up = is_set_up(lesson, &params);
         let run = match has_traffic {
-            true => living_run_with(lesson, params, seed, true)?,
+            true => living_run(lesson, params, seed, true)?,
             false => (lesson.open)(params, seed).ok()?,
         };
         self.effects.is_new = true;

@@ -7,7 +7,7 @@ use super::origin::Origin;
 use super::outbox::{Effect, Focus, NoticeKind};
 use super::overlays::Overlays;
 use super::{RunPlayer, playground, seeking, skip};
-use crate::lessons::living_run as new_autoplay_run;
+use crate::lessons::{SEED, living_run};
 use crate::sim::NodeId;
 use crate::ui::model::modes::{Event, Mode, Modes, PLAY_TAB, TASKS_TAB};
 use crate::ui::model::route::Route;
@@ -62,7 +62,7 @@ pub fn on_run_changed(player: &mut RunPlayer) {
 
 /// Replaces a run that autoplay has finished. The clock keeps running.
 pub fn restart_autoplay(player: &mut RunPlayer) {
-    if let Some(run) = player.modes.lesson().and_then(|lesson| new_autoplay_run(lesson, true)) {
+    if let Some(run) = player.modes.lesson().and_then(|lesson| living_run(lesson, lesson.first_params(), SEED, true)) {
         player.run = cell(run);
         player.autoplay_round += 1;
         player.modes.restart_autoplay(player.run.clone());

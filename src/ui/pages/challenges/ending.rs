@@ -4,7 +4,7 @@ use super::controller::{Controller, Msg};
 use super::overview::move_count;
 use super::view::button;
 use crate::i18n::{Lang, say};
-use crate::lessons::{FAMOUS, MORE_FAMOUS};
+use crate::lessons::FAMOUS;
 use crate::ui::browser::site_url;
 use crate::ui::model::challenge::address::{END, Links};
 use crate::ui::model::challenge::{in_lang, list};
@@ -136,8 +136,7 @@ impl Controller {
     fn incident(&self, lang: Lang) -> Option<Html> {
         let (run, challenge) = (self.attempt.run(), self.attempt.system.challenge);
         let variant = format!("variant.{}", run.params().broken_variant(run.param_specs())?.name);
-        let incident =
-            FAMOUS.iter().chain(MORE_FAMOUS).find(|it| it.lesson == challenge.lesson && it.show == variant)?;
+        let incident = FAMOUS.iter().find(|it| it.lesson == challenge.lesson && it.show == variant)?;
         // A title begins with the place and the year. The rest needs the lesson's words.
         let place = incident.title.get(lang).split([':', '：']).next()?;
         let words =

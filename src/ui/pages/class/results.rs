@@ -235,7 +235,7 @@ fn lists_row(
             <div class="beside__row">
                 if let Some(marked) = marked {
                     <button type="button" class="btn btn--primary" data-role="save-marks"
-                        onclick={save_on_click(marked, "marks.csv", |marked| marked.marks.csv())}>{ lang.pick("Download the marks", "下载成绩") }</button>
+                        onclick={save_on_click(marked, "marks.csv", |marked| marked.marks.csv(None))}>{ lang.pick("Download the marks", "下载成绩") }</button>
                 }
                 { chooser(lang.pick("Fill a gradebook…", "填入成绩册……"), "gradebook", &class_list_reader(book.clone(), Gradebook::read, lang)) }
                 { chooser(lang.pick("Choose a roster…", "选择名单……"), "roster", &class_list_reader(roster.clone(), Gradebook::read_roster, lang)) }

@@ -10,7 +10,7 @@ use crate::homework::syllabus::{INSTRUCTIONS_CHARS_MAX, Syllabus};
 use crate::i18n::{Lang, fill};
 use crate::lessons;
 use crate::strings::{CourseStrings, LabStrings, Strings};
-use crate::ui::browser::chunks::{self, use_chunks};
+use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::browser::storage::use_other_tabs;
 use crate::ui::model::teach::View;
 use crate::ui::pages::class::CLASS_SLOT;
@@ -35,7 +35,7 @@ pub fn Editor(props: &Props) -> Html {
     let is_quiz = opened.rules(chunks::entry, &[]).tasks.len() == opened.quizzes.len() && !opened.quizzes.is_empty();
     let workload = use_workload(chosen.clone().collect());
     let tasks = use_words(chosen.collect(), true, lang);
-    let coming = use_chunks(&[chunks::CLASS_CHUNK]);
+    let coming = use_chunks(&[Chunk::Class]);
     let package = coming.or_else(|| Some((CLASS_SLOT.get()?.package)(syllabus, lang))).unwrap_or_default();
 
     let set_course = {

@@ -6,7 +6,7 @@ use super::teach::{self, asked_query, head};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, say};
 use crate::strings::{CourseStrings, LabStrings, StoryStrings};
-use crate::ui::browser::chunks::{self, use_chunks};
+use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::browser::documents::documents;
 use crate::ui::browser::site_url;
 use crate::ui::browser::storage::use_other_tabs;
@@ -54,7 +54,7 @@ pub fn Grade(props: &teach::Props) -> Html {
         LAST_GRADED.set(Some(chosen.clone()));
         query.set(chosen);
     });
-    let placeholder = use_chunks(&[chunks::CLASS_CHUNK]);
+    let placeholder = use_chunks(&[Chunk::Class]);
     html! {
         <>
             { head(lab.grade_title, manual_link("grading.html#grade-the-hand-ins", lab.manual_grading, lang)) }

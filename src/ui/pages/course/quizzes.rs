@@ -6,7 +6,7 @@ use super::teach::{Props, asked_query, head, way};
 use crate::i18n::Lang;
 use crate::lessons::practice;
 use crate::strings::{CourseStrings, LabStrings};
-use crate::ui::browser::chunks::{CLASS_CHUNK, use_chunks};
+use crate::ui::browser::chunks::{Chunk, use_chunks};
 use crate::ui::model::route::{LessonRoute, PRACTICE, Page};
 use crate::ui::model::teach::View;
 use crate::ui::pages::class::CLASS_SLOT;
@@ -38,7 +38,7 @@ fn exam(lang: Lang) -> Html {
 #[component]
 pub fn ExamView(props: &Props) -> Html {
     let (lang, strings) = (props.lang, CourseStrings::of(props.lang));
-    let coming = use_chunks(&[CLASS_CHUNK]);
+    let coming = use_chunks(&[Chunk::Class]);
     html! {
         <>
             <a class="btn btn--link" href={View::Courses.address("")}>{ "← " }{ strings.name }</a>

@@ -23,7 +23,7 @@ use crate::ui::browser::{keyboard, site_url};
 use crate::ui::model::design::asked::Asked;
 use crate::ui::model::design::editor::Editor;
 use crate::ui::model::design::part::Part;
-use crate::ui::model::route::asks_designer;
+use crate::ui::model::route::Route;
 use gloo_events::EventListener;
 use wasm_bindgen::{JsCast, JsValue};
 use yew::prelude::*;
@@ -232,8 +232,7 @@ impl Component for Controller {
 impl Controller {
     /// Shows what the URL asks for. If that is the current design, the editor and its undo history stay.
     fn follow_address(&mut self) {
-        let hash = site_url::asked();
-        if !asks_designer(&hash) {
+        if !matches!(Route::parse(&site_url::asked()), Route::Designer(_)) {
             return;
         }
         let (asked, drafts) = (Asked::read(&query()), drafts());

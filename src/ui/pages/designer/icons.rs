@@ -2,7 +2,7 @@
 
 use crate::lessons::design::scorecard::Incident;
 use crate::ui::model::design::part::Part;
-use crate::ui::widgets::icons::{PlaySign, Sign, icon, strokes};
+use crate::ui::widgets::icons::{Sign, icon, strokes};
 use yew::prelude::*;
 
 const CACHE: &str = "M7 7h10v10H7zM10.5 10.5h3v3h-3zM10 4v3M14 4v3M10 17v3M14 17v3M4 10h3M4 14h3M17 10h3M17 14h3";
@@ -37,13 +37,13 @@ pub fn part(part: Part) -> Html {
 pub fn incident(incident: Incident) -> Html {
     match incident {
         Incident::Server => icon(Sign::Fault),
-        Incident::Loss => PlaySign::Drop.icon(),
-        Incident::Provider => PlaySign::Hourglass.icon(),
+        Incident::Loss => icon(Sign::Drop),
+        Incident::Provider => icon(Sign::Hourglass),
         Incident::Cache => strokes(CACHE),
         Incident::Database => icon(Sign::Disk),
         Incident::Deletion => strokes("M4.5 7h15M9.5 7V4.5h5V7M6.5 7l1 13h9l1-13"),
         Incident::Zone => strokes(BUILDING),
-        Incident::Split => PlaySign::Scissors.icon(),
+        Incident::Split => icon(Sign::Scissors),
         Incident::Monitor => strokes(PULSE),
         Incident::Calm => strokes("M12 8a4 4 0 1 0 0 8 4 4 0 0 0 0-8M12 3v2M12 19v2M3 12h2M19 12h2"),
         Incident::Rush => strokes("M4 18l6-6 3 3 7-8M15 7h5v5"),

@@ -184,7 +184,7 @@ impl Controller {
         html! {
             <div class="scorecard__buttons">
                 <button type="button" class="btn" data-role="undo" aria-disabled={off(!editor.can_undo())} onclick={link.callback(|_| Msg::Undo)}>
-                    { crate::ui::widgets::icons::PlaySign::Undo.icon() }{ lang.pick("Undo", "撤销") }
+                    { icon(Sign::Undo) }{ lang.pick("Undo", "撤销") }
                 </button>
                 <button type="button" class="btn" data-role="start-again" aria-disabled={off(start == editor.choices)}
                     onclick={link.callback(move |_| Msg::Change(start))}>

@@ -15,7 +15,7 @@ use crate::ui::browser::{classroom_url, site_url};
 use crate::ui::model::documents::Slot;
 use crate::ui::model::my_story::library::full;
 use crate::ui::model::my_story::{MOMENTS_MAX, Moment, Story, TITLE_CHARS_MAX, editor_address, presenting_address};
-use crate::ui::model::route::{asked, asks_my_story};
+use crate::ui::model::route::{Route, asked};
 use crate::ui::model::sharer_note::plain_line;
 use crate::ui::model::teach::new_course_address;
 use crate::ui::site::my_story::{asked_slot, library};
@@ -41,7 +41,7 @@ fn initial_outcome(lang: Lang) -> Outcome {
 /// Remembers the selected story: in the URL for a reload, and in storage as the story that the next moment is added to.
 fn keep_selection(selected: Option<Slot>) {
     // The teacher may have left while the editor loaded, and `hashchange` fires only after the address has changed.
-    if asks_my_story(&site_url::asked()) {
+    if Route::parse(&site_url::asked()) == Route::MyStory {
         site_url::replace(&editor_address(selected));
     }
     selected.inspect(|slot| library().set_last_used(*slot));

@@ -6,7 +6,7 @@ use crate::i18n::{Lang, fill};
 use crate::lessons::search::{Hit, search};
 use crate::lessons::{stories, story_title};
 use crate::strings::HomeStrings;
-use crate::ui::browser::chunks::{TOPICS_CHUNK, use_chunks};
+use crate::ui::browser::chunks::{Chunk, use_chunks};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::site::tile::fetch_ahead;
 use std::cell::RefCell;
@@ -55,7 +55,7 @@ pub fn Search(props: &Props) -> Html {
     }
     let is_in_text = hits.is_empty() && !query.trim().is_empty();
     let text_status = use_state_eq(String::new);
-    let loading = use_chunks(if is_in_text { &[TOPICS_CHUNK] } else { &[] });
+    let loading = use_chunks(if is_in_text { &[Chunk::Topics] } else { &[] });
     let passages = || {
         let on_status = text_status.setter();
         let on_status = Callback::from(move |status| on_status.set(status));

@@ -7,7 +7,6 @@ use lesson_my_protocol::protocol::Note;
 mod practice;
 
 testkit::lesson_tests!(lesson_my_protocol::ENTRY, lacks { Rules: "it has only one variant" });
-testkit::late_message_test!(lesson_my_protocol);
 
 #[test]
 fn the_timer_tells_rising_numbers() {

@@ -2,6 +2,7 @@
 
 use super::rule::{Built, RULE, Rule};
 use engine::i18n::Text;
+use engine::protocols::Edition;
 use engine::sim::Micros;
 use serde::{Deserialize, Serialize};
 
@@ -211,14 +212,13 @@ impl Params {
         Micros::from_ms(self.number(specs, key))
     }
 
-    /// Whether the protocol is to run as links of version 1 show it, without its later corrections.
-    pub fn is_first_edition(&self, specs: &[Param]) -> bool {
-        self.edition(specs) == FIRST_EDITION
-    }
-
     /// The edition of the protocol, counted from 1. A lesson that was never corrected has only the first.
-    pub fn edition(&self, specs: &[Param]) -> i64 {
-        if specs.iter().any(|spec| spec.key == EDITION) { self.get(specs, EDITION) } else { FIRST_EDITION }
+    pub fn edition(&self, specs: &[Param]) -> Edition {
+        if specs.iter().any(|spec| spec.key == EDITION) {
+            Edition(self.get(specs, EDITION) as u8)
+        } else {
+            Edition::FIRST
+        }
     }
 
     /// Whether a flag is on.
@@ -308,7 +308,7 @@ mod tests {
             crate::param!("nodes", 1..=9, default: 3,
                 label: ("", ""),
                 help: ("", "")),
-            crate::param!(edition,
+            crate::param!(edition, newest: 2,
                 help: ("", "")),
             crate::param!("later", flag, default: 0,
                 label: ("", ""),
@@ -325,10 +325,10 @@ mod tests {
     #[test]
     fn a_third_edition_is_the_default_and_leaves_links_of_the_second_as_they_are() {
         static SPECS: [Param; 1] = [crate::param!(edition, newest: 3, help: ("", ""))];
-        let edition = |values: &[i64]| Params(values.to_vec()).checked(&SPECS).map(|params| params.edition(&SPECS));
+        let edition = |values: &[i64]| Params(values.to_vec()).checked(&SPECS).map(|params| params.edition(&SPECS).0);
         assert_eq!([edition(&[]), edition(&[2]), edition(&[4])], [Ok(1), Ok(2), Err(ParamError::BadValue(EDITION))]);
-        assert_eq!(Params::defaults(&SPECS).edition(&SPECS), 3);
-        assert_eq!(Params::defaults(&[]).edition(&[]), 1);
+        assert_eq!(Params::defaults(&SPECS).edition(&SPECS), Edition(3));
+        assert_eq!(Params::defaults(&[]).edition(&[]), Edition::FIRST);
     }
 
     #[test]

@@ -4,7 +4,7 @@
 use super::aftermath::{Aftermath, Conclusion};
 use super::declarations::{
     About, Backdrop, Breakage, Gauge, Handled, LieChoice, MarkKind, NodeView, Place, Prediction, ReadStatedTask,
-    Refutation, Role, Story, StoryStep, Task, TaskCondition, Track, Without,
+    Refutation, Role, Story, StoryStep, Task, Track, Without,
 };
 use super::experiment::Experiment;
 use super::history_judge::HistoryJudge;
@@ -427,10 +427,6 @@ pub trait Teaching: Lesson {
     /// [`Teaching::predictions`], [`Teaching::outcome`], [`Teaching::playground`] and [`Teaching::sets_tasks`].
     const SCRIPTS: &'static [Script<Self::P>] = &[];
 
-    /// Whether [`Teaching::conditions`] is asked, which takes a pass over the trace.
-    #[doc(hidden)]
-    const HAS_CONDITIONS: bool = true;
-
     /// For a lesson in which teachers can make up tasks. Only the first that a run states counts.
     #[doc(hidden)]
     const STATED_TASK: Option<ReadStatedTask> = None;
@@ -489,10 +485,6 @@ pub trait Teaching: Lesson {
     /// Why the system has survived the learner's last fault, or what it waits for: "4 other acceptors promised, and 3 are
     /// enough." It heads the account of free play, and must be true of the present. It is not asked after a violation.
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
-        Self::conclusion(aftermath, lang).map(Conclusion::from)
-    }
-    /// A [`Teaching::reason`] that credits no event.
-    fn conclusion(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<String> {
         let _ = (aftermath, lang);
         None
     }
@@ -501,14 +493,6 @@ pub trait Teaching: Lesson {
     /// compares them with and without an act, and tells "Failed requests rose from 0 to 17 %".
     fn gauges(world: &World<Self::P>, past: &Past<'_>, lang: Lang) -> Vec<Gauge> {
         let _ = (world, past, lang);
-        Vec::new()
-    }
-
-    /// The conditions of a task whose goal is no [`checklist`](crate::checklist!), in a lesson that does not use
-    /// [`teaching`](crate::teaching). `seen` has the run's notes, requests, replies and acts, and no messages. They only
-    /// inform: the task's goal decides.
-    fn conditions(task: &str, seen: &Seen<'_, Self::P>, lang: Lang) -> Vec<TaskCondition> {
-        let _ = (task, seen, lang);
         Vec::new()
     }
 

@@ -96,7 +96,7 @@ impl Playable for dyn Session + '_ {
             return Vec::new();
         };
         let (world, goal) = (&run.state.world, run.state.world.goal(nth));
-        let mut conditions = world.conditions(nth, task, run.trace(), run.state.at.records, lang);
+        let mut conditions = world.conditions(nth, lang);
         if goal.must_be_safe {
             let mut line =
                 TaskCondition::new(!run.state.at.is_unsafe, lang.pick("every property holds", "所有性质都成立"));

@@ -73,13 +73,11 @@ pub(crate) trait MonitoredWorld: WorldView + Any {
     /// Watches the goal of the lesson's task with this index as the nth goal, before the first step.
     fn add_goal(&mut self, nth: usize, task_index: usize);
     /// The conditions of the nth task that fits the run, after so many records.
-    fn conditions(&self, nth: usize, task: &str, trace: &dyn Trace, records: u32, lang: Lang) -> Vec<TaskCondition>;
+    fn conditions(&self, nth: usize, lang: Lang) -> Vec<TaskCondition>;
     /// The clients' operations in these records, if the lesson draws them.
     fn history(&self, trace: &dyn Trace, records: (u32, u32), lang: Lang) -> Option<History>;
 }
 
-/// How many of the latest records [`crate::session::Teaching::conditions`] gets.
-const CONDITION_RECORDS_MAX: u32 = 100_000;
 /// The unit in which memory is estimated: about the size of a message in flight.
 const WEIGHT_UNIT_BYTES: usize = 200;
 const LINKS_PER_WEIGHT_UNIT: usize = 3;
@@ -408,20 +406,8 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
         Some(History::new(clients.collect(), L::HISTORY?(&mut trace.typed::<L>().0.range(first, until), lang)))
     }
 
-    fn conditions(&self, nth: usize, task: &str, trace: &dyn Trace, until: u32, lang: Lang) -> Vec<TaskCondition> {
-        let goal = &self.watches[self.shared.properties + nth];
-        let lines = goal.checklist(&self.world, lang);
-        if const { !L::HAS_CONDITIONS } || !lines.is_empty() {
-            return lines;
-        }
-        let mut records = Vec::new();
-        for record in trace.typed::<L>().0.range(until.saturating_sub(CONDITION_RECORDS_MAX), until) {
-            if !matches!(record.what, What::Sent { .. } | What::Delivered { .. } | What::Fired { .. }) {
-                records.push(record);
-            }
-        }
-        let seen = Seen { world: &self.world, records, messages: Vec::new(), is_reached: false };
-        L::conditions(task, &seen, lang)
+    fn conditions(&self, nth: usize, lang: Lang) -> Vec<TaskCondition> {
+        self.watches[self.shared.properties + nth].checklist(&self.world, lang)
     }
 }
 

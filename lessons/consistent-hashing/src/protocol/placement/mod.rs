@@ -54,11 +54,14 @@ pub enum Scheme {
     Jump,
     /// Maglev's lookup table.
     Maglev,
+    /// Ranges of the keys themselves, which are not hashed.
+    KeyRange,
 }
 
 impl Scheme {
-    /// Every scheme.
-    pub const ALL: [Self; 6] = [Self::Modulo, Self::Ring, Self::Bounded, Self::Rendezvous, Self::Jump, Self::Maglev];
+    /// The schemes that place a key by its hash.
+    pub const BY_HASH: [Self; 6] =
+        [Self::Modulo, Self::Ring, Self::Bounded, Self::Rendezvous, Self::Jump, Self::Maglev];
 
     /// Its name on the command line.
     pub fn name(self) -> &'static str {
@@ -69,6 +72,7 @@ impl Scheme {
             Self::Rendezvous => "rendezvous",
             Self::Jump => "jump",
             Self::Maglev => "maglev",
+            Self::KeyRange => "range",
         }
     }
 }
@@ -110,6 +114,9 @@ pub enum Placement {
 
 impl Placement {
     /// Prepares the lookups of a scheme. Only a table of Maglev's can be wrong.
+    ///
+    /// # Panics
+    /// If the scheme is not one of [`Scheme::BY_HASH`].
     pub fn new(scheme: Scheme, names: &[&str], settings: Settings) -> Result<Self, BadTable> {
         let nodes = u32::try_from(names.len()).unwrap_or(u32::MAX);
         let ring = || Ring::new(names, settings.vnodes);
@@ -120,6 +127,7 @@ impl Placement {
             Scheme::Rendezvous => Self::Rendezvous(Rendezvous::new(names)),
             Scheme::Jump => Self::Jump(nodes),
             Scheme::Maglev => Self::Maglev(Maglev::new(names, settings.table)?),
+            Scheme::KeyRange => panic!("key ranges are not placed by hash"),
         })
     }
 

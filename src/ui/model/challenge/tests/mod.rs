@@ -295,7 +295,7 @@ fn a_link_opens_in_its_own_edition_and_is_replayed_on_the_fix_in_it() {
     let opened = Attempt::of_link(challenge, &played.run().link().unwrap(), opening).unwrap();
     let replay = replay(&opened, challenge.fix().unwrap());
     assert!(opened.is_solved());
-    assert_eq!([opened.run(), &*replay.run].map(|run| run.params().edition(opening.params)), [1, 1]);
+    assert_eq!([opened.run(), &*replay.run].map(|run| run.params().edition(opening.params).0), [1, 1]);
 }
 
 #[test]

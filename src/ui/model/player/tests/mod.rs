@@ -66,7 +66,7 @@ impl Page {
         let Route::Lesson(route) = &Route::parse(address) else { panic!("{address} is no lesson") };
         let lesson = find(&route.id).expect(address).opening;
         let modes = if names_only_lesson(route, address) {
-            Modes::autoplay(Some(lesson), living_run(lesson, false).map(cell))
+            Modes::autoplay(Some(lesson), living_run(lesson, lesson.first_params(), 1, false).map(cell))
         } else {
             let stored = route.show.as_ref().map(|name| stored_run(lesson, name));
             let mut run = stored.or_else(|| new_run(lesson, route, address, 1)).expect(address);
