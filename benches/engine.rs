@@ -45,7 +45,7 @@ fn handlers_alone(bencher: Bencher) {
     });
 }
 
-fn long_run() -> Box<dyn Session> {
+fn long_run() -> Box<Session> {
     let entry = lessons::find("raft").expect("the raft lesson is there");
     let params = Params::defaults(entry.params)
         .with(entry.params, "write_every_ms", 500)

@@ -2,13 +2,13 @@
 //! trace. `benches/against.mjs` times it in wasm.
 
 use netsplit::lessons::raft::RaftLesson;
-use netsplit::session::{Advance, Lesson, Params, Run, Session};
+use netsplit::session::{Advance, Lesson, Params, Session};
 use netsplit::sim::Micros;
 
 fn main() {
     let specs = RaftLesson::PARAMS;
     let params = Params::defaults(specs).with(specs, "write_every_ms", 500);
-    let run = params.and_then(|params| Run::<RaftLesson>::new(params, 1));
+    let run = params.and_then(|params| Session::new::<RaftLesson>(params, 1));
     let mut run = run.expect("these parameters are allowed");
     run.set_questions(false);
     assert_eq!(run.advance(Micros::MAX, 100_000), Advance::Budget);

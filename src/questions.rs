@@ -23,7 +23,7 @@ pub struct Question {
     pub answer: Answer,
     pub explanation: Explanation,
     /// The run, just after the step.
-    pub run: Box<dyn Session>,
+    pub run: Box<Session>,
 }
 
 const IS_TESTED: &str = "the lesson's tests replay every stored moment";
@@ -58,7 +58,7 @@ impl Question {
     }
 
     pub fn reader(&self) -> RunReader<'_> {
-        RunReader::of(&*self.run).expect("the kit has opened this run")
+        RunReader::of(&self.run)
     }
 
     /// "You are S3.", unless the learner sees the whole system.

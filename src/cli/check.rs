@@ -26,7 +26,7 @@ struct CheckResult<'a> {
     seeds: Range<u64>,
     report: Report,
     /// The failing run, played to its end; `None` if no run failed.
-    run: Option<Box<dyn Session>>,
+    run: Option<Box<Session>>,
     /// The trace of the failing run. If none failed and `--trace` is given, the trace of a run without faults.
     trace: Trace,
     is_traced: bool,
@@ -63,10 +63,10 @@ pub(super) fn check(args: &CheckArgs, site: Option<&[u8]>, output: &mut Output) 
     let run = failure.map(|failure| failure.scenario.play(assignment, &program));
     let mut trace = Trace::new(&program);
     if let Some(run) = &run {
-        trace.follow(&**run);
+        trace.follow(run);
     } else if args.trace {
         let fault_free = Checker::new(assignment, program.clone()).calm_scenario();
-        trace.follow(&*fault_free.play(assignment, &program));
+        trace.follow(&fault_free.play(assignment, &program));
     }
     let checked = CheckResult { run, trace, is_traced: args.trace, assignment, file, seeds, report };
     if checked.is_cut_short() {
@@ -146,12 +146,7 @@ impl CheckResult<'_> {
         Ok(output.line(&verdict)?)
     }
 
-    fn print_failure(
-        &self,
-        failure: &workshop::Failure,
-        run: &dyn Session,
-        output: &mut Output,
-    ) -> Result<(), Failure> {
+    fn print_failure(&self, failure: &workshop::Failure, run: &Session, output: &mut Output) -> Result<(), Failure> {
         let word = output.paint(&padded(&say!("violated", "被违反"), 9), Colour::Bad);
         let (id, name) = (&failure.property, failure.name.get(lang()));
         output.line(&format!("{word}  {id}  {name}"))?;
@@ -224,6 +219,6 @@ impl CheckResult<'_> {
     }
 }
 
-fn link(run: &dyn Session) -> Option<String> {
+fn link(run: &Session) -> Option<String> {
     Some(page_link(workshop::ID, &run.link().ok()?))
 }

@@ -124,7 +124,7 @@ fn report(names: &[String], runs: &SideBySide, output: &mut Output) -> Result<()
 }
 
 fn report_json(names: &[String], runs: &SideBySide) -> Value {
-    let side = |(name, (run, tally)): (&String, (&dyn Session, &Tally))| {
+    let side = |(name, (run, tally)): (&String, (&Session, &Tally))| {
         json!({
             "name": name,
             "lesson": run.about().id,

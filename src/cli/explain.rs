@@ -10,7 +10,7 @@ use std::rc::Rc;
 const FIRST_STEP: u32 = 0;
 
 /// The account's chapters, and the report on the effects of the last act.
-fn read_account(session: &dyn Session) -> (Vec<Rc<Chapter>>, Report) {
+fn read_account(session: &Session) -> (Vec<Rc<Chapter>>, Report) {
     let mut account = Account::default();
     account.read(session, FIRST_STEP, FIRST_STEP, lang());
     let never_stop = || false;
@@ -24,7 +24,7 @@ fn read_account(session: &dyn Session) -> (Vec<Rc<Chapter>>, Report) {
 }
 
 /// The account as lines of text. A star marks the major ones.
-pub(super) fn lines(session: &dyn Session) -> Vec<String> {
+pub(super) fn lines(session: &Session) -> Vec<String> {
     let (chapters, report) = read_account(session);
     if chapters.is_empty() {
         return vec![say!(
@@ -44,7 +44,7 @@ pub(super) fn lines(session: &dyn Session) -> Vec<String> {
     lines
 }
 
-pub(super) fn json(session: &dyn Session) -> Value {
+pub(super) fn json(session: &Session) -> Value {
     let (chapters, report) = read_account(session);
     let line = |line: &Rc<AccountLine>| {
         let events = Vec::from_iter(line.records.iter().map(|record| record.0));

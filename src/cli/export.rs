@@ -9,12 +9,7 @@ use crate::session::Session;
 use crate::session::export::{Caveat, Format, MERMAID_TEXT_MAX, exported, history_of_key, keys};
 use crate::session::words::{NamesOf, parse, play, print_span};
 
-pub(super) fn print(
-    session: &dyn Session,
-    format: Format,
-    key: Option<&str>,
-    output: &mut Output,
-) -> Result<(), Failure> {
+pub(super) fn print(session: &Session, format: Format, key: Option<&str>, output: &mut Output) -> Result<(), Failure> {
     if let Some(key) = key {
         return Ok(output.text(&single_key_history(session, format, key)?)?);
     }
@@ -35,7 +30,7 @@ pub(super) fn print(
     Ok(())
 }
 
-fn single_key_history(session: &dyn Session, format: Format, key: &str) -> Result<String, Failure> {
+fn single_key_history(session: &Session, format: Format, key: &str) -> Result<String, Failure> {
     if format != Format::Edn {
         return Err(Failure::Input(say!(
             "only a client history has keys; leave out `--key`, or write `--export edn`",
@@ -58,7 +53,7 @@ fn single_key_history(session: &dyn Session, format: Format, key: &str) -> Resul
 }
 
 /// The warning for an empty export, with advice on how to get some content.
-fn empty_warning(session: &dyn Session, format: Format) -> String {
+fn empty_warning(session: &Session, format: Format) -> String {
     let now = print_span(session.status().now);
     let what = match format {
         Format::Edn => say!(
@@ -81,13 +76,13 @@ fn empty_warning(session: &dyn Session, format: Format) -> String {
 }
 
 /// A script line that would make this export non-empty. Found by playing each example request in a fresh run.
-fn suggested_script_line(entry: &Entry, session: &dyn Session, format: Format) -> Option<String> {
+fn suggested_script_line(entry: &Entry, session: &Session, format: Format) -> Option<String> {
     let open = || (entry.open)(session.params().clone(), session.seed()).ok();
     let gives_content = |line: &String| {
         open().is_some_and(|mut run| {
-            let script = parse(&format!("{line}\n1s end"), &NamesOf(&*run));
-            script.is_ok_and(|script| play(&mut *run, &script).is_ok())
-                && exported(&*run, format, lang()).caveat != Some(Caveat::Empty)
+            let script = parse(&format!("{line}\n1s end"), &NamesOf(&run));
+            script.is_ok_and(|script| play(&mut run, &script).is_ok())
+                && exported(&run, format, lang()).caveat != Some(Caveat::Empty)
         })
     };
     let offers = of_run(&*open()?, Verb::Request).into_iter();

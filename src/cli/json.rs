@@ -100,7 +100,6 @@ use crate::session::{
     EventKind, EventRow, Operation, Outcome, Param, ParamKind, Params, PropertyView, Rule, Session, Stage,
 };
 use crate::sim::MessageId;
-use kit::session::Playable;
 use serde_json::{Map, Value, json};
 
 pub(super) fn stage_name(stage: Stage) -> &'static str {
@@ -163,7 +162,7 @@ pub(super) fn params(specs: &[Param], params: &Params) -> Value {
     Value::Object(specs.iter().map(pair).collect::<Map<_, _>>())
 }
 
-pub(super) fn property(session: &dyn Session, view: &PropertyView) -> Value {
+pub(super) fn property(session: &Session, view: &PropertyView) -> Value {
     let mut value = json!({ "id": view.id, "kind": kind_name(view.kind) });
     let (verdict, mark) = match &view.verdict {
         Verdict::Pending => ("pending", None),
@@ -184,7 +183,7 @@ pub(super) fn property(session: &dyn Session, view: &PropertyView) -> Value {
     value
 }
 
-fn event(session: &dyn Session, row: &EventRow, message: Option<&MessageId>) -> Value {
+fn event(session: &Session, row: &EventRow, message: Option<&MessageId>) -> Value {
     let (note, values) = note_values(session, row.id).unzip();
     let kind = match row.kind {
         EventKind::Fault => "fault",
@@ -208,7 +207,7 @@ fn event(session: &dyn Session, row: &EventRow, message: Option<&MessageId>) -> 
 }
 
 /// Everything that happened up to the present moment, in order.
-pub(super) fn trace(session: &dyn Session) -> Value {
+pub(super) fn trace(session: &Session) -> Value {
     let count = usize::try_from(session.record_count()).unwrap_or(usize::MAX);
     let rows = session.events(None, count, None, &[], lang());
     let numbers = message_numbers(session);
@@ -244,13 +243,13 @@ fn operation(operation: &Operation) -> Value {
 }
 
 /// The clients' requests and responses, in request order.
-pub(super) fn history(session: &dyn Session) -> Value {
+pub(super) fn history(session: &Session) -> Value {
     let operations = session.history(usize::MAX, lang());
     operations.iter().map(operation).collect()
 }
 
 /// The script of the run up to the present moment, with its exact steps.
-pub(super) fn script(session: &dyn Session) -> String {
+pub(super) fn script(session: &Session) -> String {
     let text = ScriptText::of(&session.script(), Some(session.status().now));
     print(&text, &NamesOf(session))
 }

@@ -11,7 +11,7 @@ const LIMIT: u64 = 5_000_000;
 
 /// The verdict; `None` if the lesson stores nothing that clients read and write, if there were no requests, or if the
 /// run is too long for a link.
-pub(super) fn linearity(session: &dyn Session) -> Option<Linearity> {
+pub(super) fn linearity(session: &Session) -> Option<Linearity> {
     let entry = lessons::find(session.about().id)?;
     let link = session.link().ok()?;
     (entry.linearity)(&link, LIMIT, lang()).ok()

@@ -68,11 +68,11 @@ fn settings(entry: &Entry) -> Vec<Params> {
 pub(super) fn of_lesson(entry: &Entry, verb: Verb) -> Vec<Offer> {
     let runs = settings(entry).into_iter();
     let runs = runs.filter_map(|params| (entry.open)(params, 1).ok());
-    distinct(runs.flat_map(|run| of_run(&*run, verb)), verb)
+    distinct(runs.flat_map(|run| of_run(&run, verb)), verb)
 }
 
 /// The distinct offers of one run.
-pub(super) fn of_run(run: &dyn Session, verb: Verb) -> Vec<Offer> {
+pub(super) fn of_run(run: &Session, verb: Verb) -> Vec<Offer> {
     let names = NamesOf(run);
     let mut acts: Vec<String> = Vec::new();
     match verb {

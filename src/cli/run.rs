@@ -21,7 +21,6 @@ use crate::sim::Input;
 use crate::sim::{ENGINE_VERSION, MessageId, Micros, RecordId, digest_hex};
 use crate::strings::MoreStrings;
 use crate::strings::values;
-use kit::session::Playable;
 use serde_json::{Value, json};
 use std::path::Path;
 
@@ -94,7 +93,7 @@ fn refuse_mixed_output(args: &RunArgs) -> Result<(), Failure> {
 }
 
 /// Plays a script file up to `until`, or to its end. Returns false if a limit stops the run first.
-fn play_file(path: &Path, entry: &Entry, session: &mut dyn Session, until: Option<Micros>) -> Result<bool, Failure> {
+fn play_file(path: &Path, entry: &Entry, session: &mut Session, until: Option<Micros>) -> Result<bool, Failure> {
     let name = file_words(path);
     let advice = Advice {
         unreadable: say!("check the path", "请检查路径"),
@@ -132,7 +131,7 @@ fn end_of(script: &ScriptText) -> Micros {
 }
 
 /// Moves the run to `until`. Returns false if a limit stops the run first.
-fn go_to(session: &mut dyn Session, until: Micros) -> bool {
+fn go_to(session: &mut Session, until: Micros) -> bool {
     if session.status().known_until >= until {
         session.seek_time(until);
     } else {
@@ -142,7 +141,7 @@ fn go_to(session: &mut dyn Session, until: Micros) -> bool {
     !status.at_limit || status.next_at.is_none_or(|next| next > until)
 }
 
-fn report(session: &dyn Session, args: &RunArgs, output: &mut Output) -> Result<(), Failure> {
+fn report(session: &Session, args: &RunArgs, output: &mut Output) -> Result<(), Failure> {
     if let Some(format) = args.export {
         return export::print(session, format, args.key.as_deref(), output);
     }
@@ -187,7 +186,7 @@ fn report(session: &dyn Session, args: &RunArgs, output: &mut Output) -> Result<
 }
 
 /// One record a line. A send, a receipt or a loss has the number of its message, before its cause.
-fn print_trace(session: &dyn Session, output: &mut Output) -> Result<(), Failure> {
+fn print_trace(session: &Session, output: &mut Output) -> Result<(), Failure> {
     let numbers = message_numbers(session);
     let mut trace = String::new();
     let _ = session.print_trace(&mut trace, lang());
@@ -222,7 +221,7 @@ pub(super) fn page_link(lesson: &str, link: &str) -> String {
     format!("#/lesson/{lesson}?run={link}")
 }
 
-fn summary(session: &dyn Session) -> Vec<String> {
+fn summary(session: &Session) -> Vec<String> {
     let (status, specs) = (session.status(), session.param_specs());
     let choice = |spec: &crate::session::Param| {
         let value = session.params().get(specs, spec.key);
@@ -261,7 +260,7 @@ pub(super) fn property_head(verdict: &'static str, colour: Colour, kind: Kind, o
     format!("{verdict}  {}", padded(kind, 10))
 }
 
-fn property_line(session: &dyn Session, view: &PropertyView, output: &Output) -> String {
+fn property_line(session: &Session, view: &PropertyView, output: &Output) -> String {
     let when_and_why = |mark: &crate::checks::Mark, why: &Text| {
         let (at, step, why) = (print_span(mark.at), mark.step, why.get(lang()));
         say!("at {at}, step {step}: {why}", "于 {at}，第 {step} 步：{why}")
@@ -288,7 +287,7 @@ fn property_line(session: &dyn Session, view: &PropertyView, output: &Output) ->
     format!("{head}  {}  {rest}", view.id).trim_end().to_owned()
 }
 
-fn report_json(session: &dyn Session, args: &RunArgs) -> Value {
+fn report_json(session: &Session, args: &RunArgs) -> Value {
     let status = session.status();
     let properties = session.properties();
     let violated = |view: &PropertyView| matches!(view.verdict, Verdict::Violated(..));

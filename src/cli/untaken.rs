@@ -14,7 +14,7 @@ const REFUSALS: [&str; 13] = [
 ];
 
 /// Why the run's last act had no effect, if it was a refused or ignored request. Call this right after the act.
-pub(super) fn reason(session: &mut dyn Session) -> Option<String> {
+pub(super) fn reason(session: &mut Session) -> Option<String> {
     // The last two records, newest first.
     let rows = session.events(None, 2, None, &[], lang());
     let step = session.status().step.checked_sub(1)?;
@@ -29,7 +29,7 @@ pub(super) fn reason(session: &mut dyn Session) -> Option<String> {
 
 /// Whether a request without any record of an effect has left a node unchanged. Views do not show all of a node's state,
 /// so the node gets the benefit of the doubt if the lesson offers it any request, or offers this one to a node of its kind.
-fn is_ignored(session: &mut dyn Session, node: NodeId, request: &Payload, step: u32) -> bool {
+fn is_ignored(session: &mut Session, node: NodeId, request: &Payload, step: u32) -> bool {
     let nodes = session.nodes();
     let is_server = |id: NodeId| nodes.iter().any(|&(other, _, is_server)| other == id && is_server);
     let is_alike = |it: &RequestChoice| it.request == *request && is_server(it.node) == is_server(node);

@@ -9,7 +9,7 @@ use netsplit::sim::{Input, Micros, NodeFault, NodeId};
 const SERVICE: NodeId = NodeId(0);
 
 /// A run with the parameters of the story at index `track`.
-fn open(id: &str, track: usize) -> Box<dyn Session> {
+fn open(id: &str, track: usize) -> Box<Session> {
     let entry = lessons::find(id).expect("the lesson is on the map");
     let defaults = Params::defaults(entry.params);
     let tracks = (entry.tracks)();
@@ -24,11 +24,11 @@ fn open(id: &str, track: usize) -> Box<dyn Session> {
 }
 
 /// The retry storm, in which twenty clients call one service.
-fn storm() -> Box<dyn Session> {
+fn storm() -> Box<Session> {
     open("retry", 1)
 }
 
-fn chart(run: &dyn Session) -> Chart {
+fn chart(run: &Session) -> Chart {
     run.chart(Lang::En).expect("such a run has a chart")
 }
 
@@ -47,19 +47,19 @@ fn bars(chart: Chart) -> Vec<ChartBar> {
 }
 
 /// The number that a line shows now.
-fn value(run: &dyn Session, label: &str) -> usize {
+fn value(run: &Session, label: &str) -> usize {
     let lines = lines(chart(run));
     let line = lines.iter().find(|line| line.label == label);
     let value = line.map(|line| line.value.parse());
     value.expect("there is such a line").expect("it is a number")
 }
 
-fn run_until(run: &mut dyn Session, ms: u64) {
+fn run_until(run: &mut Session, ms: u64) {
     run.advance(Micros::from_ms(ms), u32::MAX);
 }
 
 /// How many messages of the last second went to the service, and how many came from it.
-fn calls_and_answers(run: &dyn Session) -> (usize, usize) {
+fn calls_and_answers(run: &Session) -> (usize, usize) {
     let now = run.status().now;
     let from = now - Micros::from_s(1);
     let diagram = run.space_time(from, now, usize::MAX);
@@ -73,40 +73,40 @@ fn calls_and_answers(run: &dyn Session) -> (usize, usize) {
 #[test]
 fn the_lines_are_what_was_sent_and_answered() {
     let mut run = storm();
-    run_until(&mut *run, 5_000);
-    let (calls, answers) = calls_and_answers(&*run);
+    run_until(&mut run, 5_000);
+    let (calls, answers) = calls_and_answers(&run);
     assert!(calls > 20, "{calls} calls");
-    assert_eq!(value(&*run, "calls sent"), calls);
-    assert_eq!(value(&*run, "answered in time"), answers);
-    assert_eq!(value(&*run, "can handle"), 50);
+    assert_eq!(value(&run, "calls sent"), calls);
+    assert_eq!(value(&run, "answered in time"), answers);
+    assert_eq!(value(&run, "can handle"), 50);
 }
 
 #[test]
 fn the_lines_part_while_the_service_is_frozen_and_meet_again() {
     let mut run = storm();
-    run_until(&mut *run, 5_000);
+    run_until(&mut run, 5_000);
     run.inject(Input::node(SERVICE, NodeFault::Pause)).expect("it runs");
-    run_until(&mut *run, 6_400);
-    assert_eq!(value(&*run, "answered in time"), 0);
-    assert!(value(&*run, "calls sent") > 50, "retries add to the load");
+    run_until(&mut run, 6_400);
+    assert_eq!(value(&run, "answered in time"), 0);
+    assert!(value(&run, "calls sent") > 50, "retries add to the load");
     run.inject(Input::node(SERVICE, NodeFault::Resume)).expect("it is paused");
-    run_until(&mut *run, 6_500);
-    assert!(value(&*run, "waiting") > 50, "what was sent meanwhile waits");
-    run_until(&mut *run, 40_000);
-    assert!(value(&*run, "answered in time") >= 30 && value(&*run, "waiting") < 10);
+    run_until(&mut run, 6_500);
+    assert!(value(&run, "waiting") > 50, "what was sent meanwhile waits");
+    run_until(&mut run, 40_000);
+    assert!(value(&run, "answered in time") >= 30 && value(&run, "waiting") < 10);
 }
 
 #[test]
 fn a_window_grows_to_half_a_minute() {
     let mut run = storm();
-    let points = |run: &dyn Session| {
+    let points = |run: &Session| {
         let all = lines(chart(run));
         let line = all.into_iter().find(|line| line.label == "calls sent");
         line.expect("there is such a line").points
     };
     for (ms, count) in [(1_000, 5), (9_000, 37), (20_000, 81), (30_000, 121), (50_000, 121)] {
-        run_until(&mut *run, ms);
-        let points = points(&*run);
+        run_until(&mut run, ms);
+        let points = points(&run);
         assert_eq!(points.len(), count, "after {ms} ms");
         let is_within = |(x, y): &(f64, f64)| (0.0..=1.0).contains(x) && (0.0..=1.0).contains(y);
         assert!(points.iter().all(is_within) && points.is_sorted());
@@ -118,39 +118,39 @@ fn a_moment_has_the_same_numbers_however_one_comes_to_it() {
     for (mut run, act_name) in [(storm(), "pause"), (open("consistent-hashing", 1), "join")] {
         let mut snapshots = Vec::new();
         for ms in (0..6_000).step_by(130) {
-            run_until(&mut *run, ms);
+            run_until(&mut run, ms);
             if ms == 2_600 {
                 let input = match act_name {
                     "pause" => Input::node(SERVICE, NodeFault::Pause),
-                    _ => joins(&*run),
+                    _ => joins(&run),
                 };
                 run.inject(input).expect("it can be done");
             }
             let status = run.status();
-            snapshots.push((status.step, status.now, chart(&*run)));
+            snapshots.push((status.step, status.now, chart(&run)));
         }
         for (_, now, expected) in snapshots.iter().rev().step_by(3) {
             run.seek_time(*now);
-            assert_eq!(chart(&*run), *expected, "back at {now}");
+            assert_eq!(chart(&run), *expected, "back at {now}");
         }
         // An act in the past starts a branch, and leaves the first branch unchanged.
         run.seek_time(Micros::from_ms(1_300));
         run.inject(Input::node(NodeId(1), NodeFault::Crash)).expect("it is up");
-        run_until(&mut *run, 5_000);
-        assert_ne!(chart(&*run), snapshots.last().expect("there are some").2);
+        run_until(&mut run, 5_000);
+        assert_ne!(chart(&run), snapshots.last().expect("there are some").2);
         let link = run.link().expect("it is short");
         let again = lessons::find(run.about().id).map(|entry| (entry.open_link)(&link));
         let again = again.expect("it is a lesson").expect("it opens");
-        assert_eq!(chart(&*again), chart(&*run), "from its link");
+        assert_eq!(chart(&again), chart(&run), "from its link");
         assert!(run.switch_branch(0));
         let (_, now, expected) = snapshots.last().expect("there are some");
         run.seek_time(*now);
-        assert_eq!(chart(&*run), *expected, "on the first branch");
+        assert_eq!(chart(&run), *expected, "on the first branch");
     }
 }
 
 /// The act that takes the next node into the ring.
-fn joins(run: &dyn Session) -> Input {
+fn joins(run: &Session) -> Input {
     let requests = run.requests().into_iter();
     let mut joins = requests.filter(|choice| choice.label.get(Lang::En).contains("into the ring"));
     let choice = joins.next().expect("a node stands by");
@@ -160,13 +160,13 @@ fn joins(run: &dyn Session) -> Input {
 #[test]
 fn the_bars_fill_while_keys_change_hands() {
     let mut run = open("consistent-hashing", 1);
-    run_until(&mut *run, 500);
-    assert!(bars(chart(&*run)).iter().all(|bar| bar.share == 0.0));
-    run.inject(joins(&*run)).expect("it can be asked");
+    run_until(&mut run, 500);
+    assert!(bars(chart(&run)).iter().all(|bar| bar.share == 0.0));
+    run.inject(joins(&run)).expect("it can be asked");
     let mut shares = Vec::new();
     while run.status().now < Micros::from_ms(900) {
         run.step();
-        let bars = bars(chart(&*run));
+        let bars = bars(chart(&run));
         let ring = bars.iter().find(|bar| bar.own).expect("one is in use");
         assert_eq!(ring.label, "ring");
         shares.push((ring.share, bars[0].share));
@@ -183,7 +183,7 @@ fn the_bars_fill_while_keys_change_hands() {
 fn a_run_without_numbers_has_no_chart() {
     for (id, track) in [("raft", 0), ("retry", 0), ("consistent-hashing", 0)] {
         let mut run = open(id, track);
-        run_until(&mut *run, 1_000);
+        run_until(&mut run, 1_000);
         assert_eq!(run.chart(Lang::En), None, "{id}");
     }
 }

@@ -25,7 +25,7 @@ fn offers<'a>(lesson: &'a Value, kind: &str) -> impl Iterator<Item = (&'a str, &
     offers.map(|offer| (offer["act"].as_str().expect("an act"), &offer["params"]))
 }
 
-fn open(entry: &Entry, chosen: &Value) -> Box<dyn Session> {
+fn open(entry: &Entry, chosen: &Value) -> Box<Session> {
     let mut params = Params::defaults(entry.params);
     for spec in entry.params {
         let value = chosen[spec.key].as_str().and_then(|word| spec.parse(word));
@@ -44,9 +44,9 @@ fn a_script_takes_every_listed_act_as_it_is_printed() {
             let id = entry.about.id;
             assert!(lines.any(|line| line == act), "{id}: {act}");
             let mut run = open(entry, params);
-            let script = parse(&format!("100ms {act}\n300ms end"), &NamesOf(&*run));
+            let script = parse(&format!("100ms {act}\n300ms end"), &NamesOf(&run));
             let script = script.unwrap_or_else(|error| panic!("{id}: {error}"));
-            assert_eq!(play(&mut *run, &script), Ok(()), "{id}: {act}");
+            assert_eq!(play(&mut run, &script), Ok(()), "{id}: {act}");
             assert!(!act.contains("0x"), "{id}: {act}");
         }
     }
@@ -78,7 +78,7 @@ fn what_a_stored_run_does_or_offers_is_listed() {
             let offered = run.requests().into_iter();
             let offered = offered.map(|it| netsplit::sim::Input::Request(it.node, it.request));
             for input in done.chain(offered) {
-                let act = describe(&input, &NamesOf(&*run));
+                let act = describe(&input, &NamesOf(&run));
                 let unknown = verb(&act).filter(|verb| !known.contains(verb));
                 missing.extend(unknown.map(|verb| format!("{id}: {verb}")));
             }

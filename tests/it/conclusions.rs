@@ -19,12 +19,12 @@ fn assert_concludes(lesson: &str, rows: &[(&str, &str, u64, &str)]) {
             run = start();
         }
         if !acts.is_empty() {
-            act(&mut *run, acts);
+            act(&mut run, acts);
         }
         if !dropped.is_empty() {
-            fault_message(&mut *run, dropped, MessageFault::Drop);
+            fault_message(&mut run, dropped, MessageFault::Drop);
         }
-        let report = report_after(&mut *run, *ms);
+        let report = report_after(&mut run, *ms);
         assert_contains_in_order(&report.conclusion.unwrap(), &[expected]);
     }
 }
@@ -143,10 +143,10 @@ fn a_reason_is_that_of_the_trace_and_not_the_usual_one() {
 #[test]
 fn a_promise_that_is_in_fact_broken_takes_the_place_of_the_main_one() {
     let mut run = crate::free_play::open("voting", &[("mode", 2)]);
-    act(&mut *run, "lie G4 opposite; request G1 attack");
-    fault_message(&mut *run, "attack", MessageFault::Drop);
-    report_after(&mut *run, 1_000);
-    let shown = promise(&*run, None, Lang::En).unwrap();
+    act(&mut run, "lie G4 opposite; request G1 attack");
+    fault_message(&mut run, "attack", MessageFault::Drop);
+    report_after(&mut run, 1_000);
+    let shown = promise(&run, None, Lang::En).unwrap();
     let Some(Verdict::Unclaimed(_, why)) = shown.verdict else { panic!("{shown:?}") };
     assert_contains_in_order(why.get(Lang::En), &["in fact broken", "retreat"]);
 }

@@ -12,7 +12,7 @@ const SERVICE: NodeId = NodeId(0);
 
 const CLIENT: NodeId = NodeId(3);
 
-fn open(lesson: &str, seed: u64) -> Box<dyn Session> {
+fn open(lesson: &str, seed: u64) -> Box<Session> {
     let entry = lessons::find(lesson).expect("the lesson is there");
     let mut session = (entry.open)(Params::defaults(entry.params), seed).expect("defaults hold");
     session.set_questions(false);
@@ -20,17 +20,17 @@ fn open(lesson: &str, seed: u64) -> Box<dyn Session> {
 }
 
 /// A payment that a dead service never answers, up to its end.
-fn unanswered() -> Box<dyn Session> {
+fn unanswered() -> Box<Session> {
     let mut session = open("retry", 1);
     session.advance(Micros::from_ms(10), STEPS_MAX);
     let crash = Input::node(SERVICE, NodeFault::Crash);
     session.inject(crash).expect("it is up");
-    send_request(&mut *session, "pay 5");
+    send_request(&mut session, "pay 5");
     session.advance(Micros::from_s(10), STEPS_MAX);
     session
 }
 
-fn send_request(session: &mut dyn Session, words: &str) {
+fn send_request(session: &mut Session, words: &str) {
     let request = session.parse_request(words).expect("it is a request");
     let request = Input::Request(CLIENT, request);
     session.inject(request).expect("the client is up");
@@ -38,7 +38,7 @@ fn send_request(session: &mut dyn Session, words: &str) {
 
 #[test]
 fn a_call_is_a_span_and_its_attempts_are_its_parts() {
-    let all_spans = spans(&*unanswered());
+    let all_spans = spans(&unanswered());
     let [call, attempts @ ..] = &all_spans[..] else {
         panic!("there is a call");
     };
@@ -63,9 +63,9 @@ fn a_call_is_a_span_and_its_attempts_are_its_parts() {
 #[test]
 fn an_answer_ends_the_attempt_and_the_call() {
     let mut session = open("retry", 1);
-    send_request(&mut *session, "pay 5");
+    send_request(&mut session, "pay 5");
     session.advance(Micros::from_s(1), STEPS_MAX);
-    let all_spans = spans(&*session);
+    let all_spans = spans(&session);
     let ends = |span: &Span| (span.failed, span.outcome.clone());
     let paid = (false, "charged, receipt 1".to_owned());
     assert_eq!(all_spans.iter().map(ends).collect::<Vec<_>>(), [paid.clone(), paid]);
@@ -75,13 +75,13 @@ fn an_answer_ends_the_attempt_and_the_call() {
 #[test]
 fn what_a_client_was_at_when_it_crashed_failed() {
     let mut session = open("retry", 1);
-    send_request(&mut *session, "pay 5");
+    send_request(&mut session, "pay 5");
     session.advance(Micros::from_ms(20), STEPS_MAX);
     let is_open = |span: &Span| span.end.is_none();
-    assert!(spans(&*session).iter().all(is_open));
+    assert!(spans(&session).iter().all(is_open));
     let crash = Input::node(CLIENT, NodeFault::Crash);
     session.inject(crash).expect("it is up");
-    let all_spans = spans(&*session);
+    let all_spans = spans(&session);
     assert_eq!(all_spans.len(), 2);
     for span in &all_spans {
         assert!(span.failed && span.end == Some(Micros::from_ms(20)));
@@ -91,32 +91,32 @@ fn what_a_client_was_at_when_it_crashed_failed() {
 #[test]
 fn spans_rewind_with_the_run_and_differ_by_branch() {
     let mut session = unanswered();
-    let (end, all) = (session.status().step, spans(&*session));
+    let (end, all) = (session.status().step, spans(&session));
     // A second copy of the run, which only steps forwards, shows what each rewind must give.
     let mut fresh = open("retry", 1);
     fresh.advance(Micros::from_ms(10), STEPS_MAX);
     fresh.inject(Input::node(SERVICE, NodeFault::Crash)).expect("it is up");
-    send_request(&mut *fresh, "pay 5");
+    send_request(&mut fresh, "pay 5");
     let begin = fresh.status().step;
     for step in begin..=end {
         session.seek(step);
-        assert_eq!(spans(&*session), spans(&*fresh), "at step {step}");
+        assert_eq!(spans(&session), spans(&fresh), "at step {step}");
         fresh.step();
     }
     assert_ne!(begin, end);
     session.seek(end / 2);
     let crash = Input::node(CLIENT, NodeFault::Crash);
     session.inject(crash).expect("it is up");
-    assert!(spans(&*session).iter().all(|span| span.end.is_some()));
+    assert!(spans(&session).iter().all(|span| span.end.is_some()));
     assert!(session.switch_branch(0));
     session.seek(end);
-    assert_eq!(spans(&*session), all);
+    assert_eq!(spans(&session), all);
     let zh = session.spans(Micros::ZERO, Micros::MAX, usize::MAX, Lang::Zh);
     assert!(zh.iter().zip(&all).all(|(zh, en)| zh.id == en.id && zh.words != en.words));
 }
 
 /// A run of nine Raft servers, played for `seconds`.
-fn nine_servers(seconds: u64) -> Box<dyn Session> {
+fn nine_servers(seconds: u64) -> Box<Session> {
     let entry = lessons::find("raft").expect("the lesson is there");
     let params = Params::defaults(entry.params);
     let params = params.with(entry.params, "nodes", 9).expect("nine servers are allowed");

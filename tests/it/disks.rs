@@ -88,8 +88,8 @@ fn every_lesson_that_keeps_a_log_accepts_all_three_faults() {
         let mut run = (entry.open)(Params::defaults(entry.params), 1).expect("these are allowed");
         run.set_questions(false);
         let script = "1ms disk 1 lies\n2ms disk 1 loses\n3ms disk 1 tears\n4ms end";
-        let script = parse(script, &NamesOf(&*run)).expect("the script is well formed");
-        play(&mut *run, &script).unwrap_or_else(|error| panic!("{lesson}: {error:?}"));
+        let script = parse(script, &NamesOf(&run)).expect("the script is well formed");
+        play(&mut run, &script).unwrap_or_else(|error| panic!("{lesson}: {error:?}"));
     }
 }
 
@@ -100,8 +100,8 @@ fn a_torn_write_is_shown_as_a_crash() {
         let mut run = (entry.open)(Params::defaults(entry.params), 1).expect("these are allowed");
         run.set_questions(false);
         let script = format!("{fault}\n50ms restart S1\n60ms end");
-        let script = parse(&script, &NamesOf(&*run)).expect("the script is well formed");
-        play(&mut *run, &script).expect("the script plays");
+        let script = parse(&script, &NamesOf(&run)).expect("the script is well formed");
+        play(&mut run, &script).expect("the script plays");
         let last = run.faults(Micros::ZERO, 10, Lang::En).pop();
         let down = run.space_time(Micros::ZERO, run.status().now, 100).down;
         (last.map(|fault| (fault.at, fault.until)), down)

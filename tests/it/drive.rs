@@ -16,29 +16,29 @@ fn a_run_at_one_speed_hurries_and_is_caught() {
     let raft = lessons::find("raft").expect("the lesson is there");
     let mut run = open(raft, &Params::defaults(raft.params), 1);
     run.set_questions(false);
-    let mut pressed = press(&mut *run).expect("there is a story");
+    let mut pressed = press(&mut run).expect("there is a story");
     while run.story().iter().filter(|step| step.reached.is_some()).count() < 3 {
         let due = Micros(u64::from(run.speed_milli()) * FRAME_US / 1_000);
         run.advance(run.status().now + due, STEPS_MAX);
         pressed.times.push(run.status().now);
     }
-    let found = hurried(&*run, &pressed);
+    let found = hurried(&run, &pressed);
     assert!(found.iter().any(|words| is_followed(words)), "{found:?}");
 }
 
 /// The ids of the cards that the run has reached.
-fn reached(run: &dyn Session) -> Vec<&'static str> {
+fn reached(run: &Session) -> Vec<&'static str> {
     let story = run.story().into_iter();
     story.filter(|step| step.reached.is_some()).map(|step| step.id).collect()
 }
 
 /// Raft up to a step of its story.
-fn raft_at(id: &str) -> Box<dyn Session> {
+fn raft_at(id: &str) -> Box<Session> {
     let raft = lessons::find("raft").expect("the lesson is there");
     let mut run = open(raft, &Params::defaults(raft.params), 1);
     run.set_questions(false);
-    while !reached(&*run).contains(&id) {
-        press(&mut *run).expect("the story has the step");
+    while !reached(&run).contains(&id) {
+        press(&mut run).expect("the story has the step");
     }
     run
 }
@@ -50,9 +50,9 @@ fn back_and_continue_plays_what_is_known_again() {
     let story = run.story();
     let leader = story.iter().find(|step| step.id == "leader").and_then(|step| step.reached);
     run.seek(leader.expect("it was reached").0);
-    assert_eq!(reached(&*run).last(), Some(&"leader"));
-    while reached(&*run).last() != Some(&"commit") {
-        let pressed = press(&mut *run).expect("the story goes on");
+    assert_eq!(reached(&run).last(), Some(&"leader"));
+    while reached(&run).last() != Some(&"commit") {
+        let pressed = press(&mut run).expect("the story goes on");
         assert_eq!(pressed.driven, Driven::Arrived);
     }
     assert_eq!((run.digest(), run.branches().len()), (digest, branches));
@@ -66,26 +66,26 @@ fn a_leader_that_is_crashed_early_takes_the_story_with_it() {
     let leader = NodeId(leader.expect("somebody leads") as u16);
     let crash = Input::Node(Target::Node(leader), NodeFault::Crash);
     run.inject(crash).expect("it is up");
-    assert_eq!(reached(&*run).last(), Some(&"crash"));
+    assert_eq!(reached(&run).last(), Some(&"crash"));
     let skipped = run.story().into_iter().filter(|step| step.skipped);
     assert!(skipped.map(|step| step.id).eq(["write", "commit"]));
-    while let Some(pressed) = press(&mut *run) {
+    while let Some(pressed) = press(&mut run) {
         assert_eq!(pressed.driven, Driven::Arrived, "{}", pressed.id);
     }
-    assert_eq!(reached(&*run).last(), Some(&"heal"));
+    assert_eq!(reached(&run).last(), Some(&"heal"));
 }
 
 #[test]
 fn another_crash_leaves_the_story_where_it_is() {
     let mut run = raft_at("timeout");
     run.inject(Input::node(NodeId(0), NodeFault::Crash)).expect("it is up");
-    assert_eq!(reached(&*run), ["boot", "timeout"]);
+    assert_eq!(reached(&run), ["boot", "timeout"]);
     assert!(run.story().iter().all(|step| !step.skipped));
 }
 
 /// Presses *Continue* to the story's end, and repairs all faults whenever it is stuck. Returns the card that could not
 /// be reached even so, if any.
-fn finish_story(run: &mut dyn Session) -> Option<&'static str> {
+fn finish_story(run: &mut Session) -> Option<&'static str> {
     let mut repaired = None;
     while let Some(pressed) = press(run) {
         if pressed.driven == Driven::Arrived {
@@ -114,10 +114,10 @@ fn whoever_breaks_something_early_can_go_on_with_the_story() {
             for (node, name, _) in servers.take(SERVERS_MAX) {
                 let mut run = open(entry, &params, 1);
                 run.set_questions(false);
-                press(&mut *run);
+                press(&mut run);
                 tried += 1;
                 if run.inject(Input::node(node, NodeFault::Crash)).is_ok()
-                    && let Some(step) = finish_story(&mut *run)
+                    && let Some(step) = finish_story(&mut run)
                 {
                     stuck.push(format!("{} {story} {name}: {step}", entry.about.id));
                 }
@@ -136,9 +136,9 @@ fn a_story_that_can_not_go_on_says_so_at_once() {
     for node in [0, 1, 2] {
         run.inject(Input::node(NodeId(node), NodeFault::Crash)).expect("it is up");
     }
-    let mut pressed = press(&mut *run);
+    let mut pressed = press(&mut run);
     while let Some(Pressed { driven: Driven::Arrived, .. }) = pressed {
-        pressed = press(&mut *run);
+        pressed = press(&mut run);
     }
     let pressed = pressed.expect("the story is not at its end");
     assert_eq!(pressed.driven, Driven::Stuck, "{}", pressed.id);

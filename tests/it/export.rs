@@ -24,12 +24,12 @@ const SCRIPT: &str = "\
 ";
 
 /// A run of Raft, played to four seconds.
-fn run() -> Box<dyn Session> {
+fn run() -> Box<Session> {
     let entry = lessons::find("raft").expect("the lesson is there");
     let mut run = (entry.open)(Params::defaults(entry.params), 1).expect("its defaults open");
     run.set_questions(false);
-    let script = parse(SCRIPT, &NamesOf(&*run)).expect("the script can be read");
-    play(&mut *run, &script).expect("the script can be played");
+    let script = parse(SCRIPT, &NamesOf(&run)).expect("the script can be read");
+    play(&mut run, &script).expect("the script can be played");
     let until = netsplit::sim::Micros::from_s(4);
     run.advance(until, 100_000);
     run
@@ -54,7 +54,7 @@ fn netsplit(arguments: &[&str], input: &str) -> (i32, String) {
 
 #[test]
 fn the_history_is_judged_as_in_the_run_and_a_false_answer_is_seen() {
-    let history = export(&*run(), Format::Edn, Lang::En);
+    let history = export(&run(), Format::Edn, Lang::En);
     let (code, words) = netsplit(&["lin", "--model", "kv", "-"], &history);
     assert_eq!(code, 0, "{words}");
     let wrong = history.replace(":type :ok, :f :read, :value [\"x\" 2]", ":type :ok, :f :read, :value [\"x\" 1]");
@@ -67,11 +67,11 @@ fn the_history_is_judged_as_in_the_run_and_a_false_answer_is_seen() {
 fn the_table_and_the_list_have_every_event_once() {
     let run = run();
     let count = run.record_count() as usize;
-    let table = export(&*run, Format::Csv, Lang::Zh);
+    let table = export(&run, Format::Csv, Lang::Zh);
     let mut reader = csv::Reader::from_reader(table.as_bytes());
     let rows: Vec<csv::StringRecord> = reader.records().map(|row| row.expect("a row")).collect();
     assert_eq!(rows.len(), count);
-    let list = export(&*run, Format::Json, Lang::En);
+    let list = export(&run, Format::Json, Lang::En);
     let list: Vec<serde_json::Value> = serde_json::from_str(&list).expect("JSON");
     assert_eq!(list.len(), count);
     for (k, event) in list.iter().enumerate() {
@@ -82,7 +82,7 @@ fn the_table_and_the_list_have_every_event_once() {
 
 #[test]
 fn clocks_grow_and_what_is_received_was_sent_before() {
-    let log = export(&*run(), Format::Shiviz, Lang::En);
+    let log = export(&run(), Format::Shiviz, Lang::En);
     let (pattern, log) = log.split_once("\n\n").expect("a pattern and an empty delimiter");
     assert_eq!(pattern, r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)");
     let lines: Vec<&str> = log.lines().collect();
@@ -164,7 +164,7 @@ fn shiviz_reads(file: &str) -> Result<(), &'static str> {
 
 #[test]
 fn each_rule_of_shiviz_refuses_a_damaged_log() {
-    let good = export(&*played("logs-and-clocks", "0s end"), Format::Shiviz, Lang::En);
+    let good = export(&played("logs-and-clocks", "0s end"), Format::Shiviz, Lang::En);
     let (head, _) = good.split_once("\n\n").expect("a pattern");
     // A bar separates lines.
     for (log, expect) in [
@@ -190,7 +190,7 @@ fn each_rule_of_shiviz_refuses_a_damaged_log() {
 #[test]
 fn the_diagram_has_every_message_and_shows_which_were_lost() {
     let run = run();
-    let diagram = export(&*run, Format::Mermaid, Lang::En);
+    let diagram = export(&run, Format::Mermaid, Lang::En);
     assert!(diagram.starts_with("sequenceDiagram\n    participant S1\n"));
     let sent = diagram.lines().filter(|line| line.contains("->>") || line.contains("-x"));
     let all = run.space_time(netsplit::sim::Micros::ZERO, run.status().now, usize::MAX);
@@ -211,16 +211,16 @@ fn the_command_line_prints_it_and_names_the_formats() {
     assert!(words.contains("csv, json, edn, mermaid, shiviz, otlp"), "{words}");
 }
 
-fn played(lesson: &str, script: &str) -> Box<dyn Session> {
+fn played(lesson: &str, script: &str) -> Box<Session> {
     let entry = lessons::find(lesson).expect("the lesson is there");
     let mut run = (entry.open)(Params::defaults(entry.params), 1).expect("its defaults open");
-    let script = parse(script, &NamesOf(&*run)).expect("the script can be read");
-    play(&mut *run, &script).expect("the script can be played");
+    let script = parse(script, &NamesOf(&run)).expect("the script can be read");
+    play(&mut run, &script).expect("the script can be played");
     run
 }
 
 /// The spans of an OTLP export, each as the services on its path from the root. Failed spans are marked with `!`.
-fn otlp_paths(run: &dyn Session) -> Vec<String> {
+fn otlp_paths(run: &Session) -> Vec<String> {
     let file: serde_json::Value = serde_json::from_str(&export(run, Format::Otlp, Lang::Zh)).expect("JSON");
     let mut paths: BTreeMap<(&str, &str), String> = BTreeMap::new();
     for resource in file["resourceSpans"].as_array().expect("a list") {
@@ -247,7 +247,7 @@ fn otlp_paths(run: &dyn Session) -> Vec<String> {
 #[test]
 fn otlp_has_the_tree_of_an_order() {
     let run = played("tracing", "1s lie W fails-100\n1s request U order\n2s end");
-    assert_eq!(otlp_paths(&*run).join(" "), "F FF FFO FFOO FFOO FFOO FFOOD FFOOS FFOOSS FFOOSSD FFOOW!");
+    assert_eq!(otlp_paths(&run).join(" "), "F FF FFO FFOO FFOO FFOO FFOOD FFOOS FFOOSS FFOOSSD FFOOW!");
     let latest = run.spans(netsplit::sim::Micros::ZERO, run.status().now, 1, Lang::En);
     assert_eq!(latest.len(), 5, "the waterfall shows all ancestors of a span");
 }
@@ -255,7 +255,7 @@ fn otlp_has_the_tree_of_an_order() {
 #[test]
 fn otlp_has_the_messages_of_a_lesson_without_spans() {
     let run = played("logs-and-clocks", "1s cut B1>B2\n1s request B1 pay B2\n2s end");
-    assert_eq!(otlp_paths(&*run), ["netsplit", "netsplitB1", "netsplitB1!", "netsplitL"]);
+    assert_eq!(otlp_paths(&run), ["netsplit", "netsplitB1", "netsplitB1!", "netsplitL"]);
 }
 
 #[test]
@@ -265,9 +265,9 @@ fn a_counter_history_is_accepted_unless_a_read_is_stale() {
         let mut run = (entry.open)(Params::defaults(entry.params), 1).expect("defaults hold");
         run.set_questions(false);
         let script = format!("0s request C1 add 5\n0s request C1 sub 2\n300ms request {reader} read\n1s end");
-        let script = parse(&script, &NamesOf(&*run)).expect("the script is well formed");
-        play(&mut *run, &script).expect("the script plays");
-        let history = export(&*run, Format::Edn, Lang::En);
+        let script = parse(&script, &NamesOf(&run)).expect("the script is well formed");
+        play(&mut run, &script).expect("the script plays");
+        let history = export(&run, Format::Edn, Lang::En);
         let (code, words) = netsplit(&["lin", "--model", "counter", "-"], &history);
         assert_eq!(code, expect, "{words}");
     }
@@ -290,7 +290,7 @@ fn a_quorum_history_has_keys_deletions_and_conflicts() {
             "0s request C1 put 1\n{second}\n1s request C1 get\n2s request C1 put 3\n\
              3s request C1 get S2\n4s request C1 delete\n5s request C2 get\n6s end"
         );
-        export(&*played("quorum-replication", &script), Format::Edn, Lang::En)
+        export(&played("quorum-replication", &script), Format::Edn, Lang::En)
     };
     let (sound, conflict) = (history(""), history("0s request C2 put 2"));
     let stale = sound.replace(":read, :value [\"x\" 3]", ":read, :value [\"x\" 1]");
@@ -304,7 +304,7 @@ fn a_quorum_history_has_keys_deletions_and_conflicts() {
 fn a_history_stays_readable_after_a_client_gives_up_or_crashes() {
     let script = "0s partition C1 | S2,S3\n0s request C1 put x 1\n8s request C1 put x 2\n8.1s crash C1\n\
         8.2s restart C1\n8.2s heal all\n9s request C1 get x\n10s end";
-    let history = export(&*played("shared-memory", script), Format::Edn, Lang::En);
+    let history = export(&played("shared-memory", script), Format::Edn, Lang::En);
     assert!(history.contains(":info"), "{history}");
     let (code, words) = netsplit(&["lin", "--model", "kv", "-"], &history);
     assert_eq!(code, 0, "{words}");
@@ -319,7 +319,7 @@ fn every_lesson_exports_a_run_in_every_format() {
         let link = runs.split_whitespace().nth(1).expect("a name and a link");
         let run = (entry.open_link)(link).expect("a stored run opens");
         for format in Format::ALL {
-            let text = export(&*run, format, Lang::En);
+            let text = export(&run, format, Lang::En);
             let is_whole = match format {
                 Format::Json | Format::Otlp => serde_json::from_str::<serde_json::Value>(&text).is_ok(),
                 Format::Edn => text.matches(":invoke").count() >= run.history(usize::MAX, Lang::En).len(),

@@ -7,18 +7,18 @@ use netsplit::session::{FaultSpan, Operation, Outcome, Params, STEPS_MAX, Sessio
 use netsplit::sim::{Micros, NodeId};
 
 /// The run of `tests/scripts/clients.txt`, up to its end.
-fn session() -> Box<dyn Session> {
+fn session() -> Box<Session> {
     let entry = lessons::find("raft").expect("the raft lesson is there");
     let mut session = (entry.open)(Params::defaults(entry.params), 1).expect("defaults hold");
     session.set_questions(false);
     let text = include_str!("../scripts/clients.txt");
-    let script = parse(text, &NamesOf(&*session)).expect("the script is well formed");
-    play(&mut *session, &script).expect("the script plays");
+    let script = parse(text, &NamesOf(&session)).expect("the script is well formed");
+    play(&mut session, &script).expect("the script plays");
     session.advance(Micros::from_ms(20_100), STEPS_MAX);
     session
 }
 
-fn history(session: &dyn Session) -> Vec<Operation> {
+fn history(session: &Session) -> Vec<Operation> {
     session.history(usize::MAX, Lang::En)
 }
 
@@ -28,7 +28,7 @@ fn answered(words: &str) -> Outcome {
 
 #[test]
 fn it_tells_answered_unknown_and_pending_apart() {
-    let operations = history(&*session());
+    let operations = history(&session());
     let summary = |index: usize| {
         let operation: &Operation = &operations[index];
         (operation.op, operation.request.as_str(), &operation.outcome)
@@ -49,7 +49,7 @@ fn it_tells_answered_unknown_and_pending_apart() {
 #[test]
 fn its_moments_are_those_of_the_trace() {
     let mut session = session();
-    let operations = history(&*session);
+    let operations = history(&session);
     for moment in operations.iter().flat_map(|o| [Some(o.invoked), o.ended]).flatten() {
         let why = session.why(moment.record, Lang::En);
         let row = why.last().expect("the record is there");
@@ -57,44 +57,44 @@ fn its_moments_are_those_of_the_trace() {
     }
     let end = operations[0].ended.expect("it was answered");
     session.seek(end.step);
-    assert_eq!(history(&*session)[0].outcome, Outcome::Pending, "before the answer");
+    assert_eq!(history(&session)[0].outcome, Outcome::Pending, "before the answer");
     session.seek(end.step + 1);
-    assert_eq!(history(&*session)[0].outcome, answered("written"), "right after it");
+    assert_eq!(history(&session)[0].outcome, answered("written"), "right after it");
 }
 
 #[test]
 fn it_rewinds_with_the_run() {
     let mut session = session();
-    let whole = history(&*session);
+    let whole = history(&session);
     session.seek_time(Micros::from_s(2));
-    let early = history(&*session);
+    let early = history(&session);
     assert_eq!(early.len(), 2);
     assert_eq!(early[1].outcome, Outcome::Pending, "it has not given up yet");
     session.seek(0);
-    assert_eq!(history(&*session), []);
+    assert_eq!(history(&session), []);
     session.seek_time(Micros::from_ms(20_100));
-    assert_eq!(history(&*session), whole);
+    assert_eq!(history(&session), whole);
 }
 
 #[test]
 fn it_can_be_cut_to_the_last_requests() {
     let session = session();
-    let whole = history(&*session);
+    let whole = history(&session);
     assert_eq!(session.history(2, Lang::En), whole[1..]);
     assert_eq!(session.history(0, Lang::En), []);
 }
 
 /// A run at the end of a script.
-fn played(script: &str) -> Box<dyn Session> {
+fn played(script: &str) -> Box<Session> {
     let entry = lessons::find("raft").expect("the raft lesson is there");
     let mut session = (entry.open)(Params::defaults(entry.params), 1).expect("defaults hold");
-    let script = parse(script, &NamesOf(&*session)).expect("the script is well formed");
-    play(&mut *session, &script).expect("the script plays");
+    let script = parse(script, &NamesOf(&session)).expect("the script is well formed");
+    play(&mut session, &script).expect("the script plays");
     session
 }
 
 /// From when to when each fault of a run lasted.
-fn faults(session: &dyn Session, since: Micros, count: usize) -> Vec<String> {
+fn faults(session: &Session, since: Micros, count: usize) -> Vec<String> {
     let span = |fault: FaultSpan| {
         let until = fault.until.map_or_else(String::new, print_span);
         format!("{}..{until}", print_span(fault.at))
@@ -106,7 +106,7 @@ fn faults(session: &dyn Session, since: Micros, count: usize) -> Vec<String> {
 /// Checks the time spans of a script's faults, written as `"1s..2s"`, or as `"1s.."` for one that still lasts.
 #[track_caller]
 fn check_faults(script: &str, expect: &[&str]) {
-    let found = faults(&*played(script), Micros::ZERO, usize::MAX);
+    let found = faults(&played(script), Micros::ZERO, usize::MAX);
     assert_eq!(found, expect, "{script}");
 }
 
@@ -185,7 +185,7 @@ fn what_a_schedule_does_and_undoes_is_a_fault_each_time() {
 #[test]
 fn what_lasts_is_told_however_much_came_after_it() {
     let session = played("100ms crash S5\n200ms every 100ms x20 undo 10ms: pause S1\n3s end");
-    let spans = |since_ms, count| faults(&*session, Micros::from_ms(since_ms), count);
+    let spans = |since_ms, count| faults(&session, Micros::from_ms(since_ms), count);
     assert_eq!(spans(0, usize::MAX).len(), 21);
     assert_eq!(spans(0, 1), ["100ms..", "2.2s..2.21s"]);
     assert_eq!(spans(2_150, 9), ["100ms..", "2.2s..2.21s"]);

@@ -15,13 +15,13 @@ fn entry(lesson: &str) -> &'static Entry {
     lessons::find(lesson).expect("the lesson is there")
 }
 
-fn opened(lesson: &str, params: &[(&str, i64)]) -> Box<dyn Session> {
+fn opened(lesson: &str, params: &[(&str, i64)]) -> Box<Session> {
     let entry = entry(lesson);
     let params = Params::defaults(entry.params).with_each(entry.params, params);
     (entry.open)(params.expect("the parameters are there"), 1).expect("they are allowed")
 }
 
-fn search_from(session: &dyn Session, options: &HuntAsk) -> HuntReport {
+fn search_from(session: &Session, options: &HuntAsk) -> HuntReport {
     let link = session.link().expect("a short run fits into a link");
     let entry = entry(session.about().id);
     (entry.hunt)(&link, options, &mut |_| true).expect("the link opens")
@@ -32,9 +32,9 @@ fn options(runs_max: u32) -> HuntAsk {
 }
 
 /// A fault that the reader injects before the search.
-type EarlierFault = fn(&dyn Session) -> Input;
+type EarlierFault = fn(&Session) -> Input;
 
-fn client(session: &dyn Session) -> NodeId {
+fn client(session: &Session) -> NodeId {
     let nodes = session.nodes();
     let client = nodes.iter().find(|(_, _, is_server)| !is_server);
     client.expect("there is a client").0
@@ -63,7 +63,7 @@ fn what_the_reader_broke_before_is_not_held_against_a_correct_protocol() {
 fn a_message_that_is_held_travels_on_before_progress_is_asked_for() {
     let mut session = opened("raft", &[]);
     session.seek_time(Micros::from_s(2));
-    let message = |session: &dyn Session| {
+    let message = |session: &Session| {
         let scene = session.scene(Micros::ZERO, Lang::En);
         scene.messages.first().map(|message| message.id)
     };
@@ -143,7 +143,7 @@ fn a_correct_protocol_is_waited_for_until_its_line_is_worked_off() {
 
 #[test]
 fn a_history_without_anything_to_compare_with_is_told_from_one_that_nobody_began() {
-    let linearizability = |session: &dyn Session| {
+    let linearizability = |session: &Session| {
         let link = session.link().expect("a short run fits into a link");
         (entry("voting").linearity)(&link, 10_000, Lang::En)
     };

@@ -5,7 +5,7 @@
 //! sends other requests at other times, plays for longer, and draws the optional settings too.
 
 use crate::free_play::{self, act, assert_contains_in_order, raft_with_leader, report_after, wait};
-use kit::session::{Narration, Operation, Outcome, ParamKind, Params, Playable, Progress, Returned, mean_latency};
+use kit::session::{Narration, Operation, Outcome, ParamKind, Params, Progress, Returned, mean_latency};
 use netsplit::i18n::Lang;
 use netsplit::lessons::{self, Entry};
 use netsplit::session::Session;
@@ -31,7 +31,7 @@ struct Judge {
 }
 
 /// `None` for a lesson whose outlooks state nothing about requests.
-fn judge(run: &dyn Session) -> Option<Judge> {
+fn judge(run: &Session) -> Option<Judge> {
     let by_event = |requests, event| Some(Judge { requests, failures: &[], event: Some(event) });
     let (requests, failures): (&[&str], &[&str]) = match run.about().id {
         "clock-sync" | "foundations" | "heartbeat" | "monitoring" | "self-healing" => return None,
@@ -58,7 +58,7 @@ fn judge(run: &dyn Session) -> Option<Judge> {
 
 impl Judge {
     /// Has a random client send a request, and plays for `span`.
-    fn send(&self, run: &mut dyn Session, span: Micros, random: &mut Random) {
+    fn send(&self, run: &mut Session, span: Micros, random: &mut Random) {
         let mut choices = run.requests();
         choices.retain(|it| {
             let words = run.request_words(&it.request).unwrap_or_default();
@@ -71,13 +71,7 @@ impl Judge {
         run.advance(run.status().now + span, STEPS_MAX);
     }
 
-    fn first_success(
-        &self,
-        run: &mut dyn Session,
-        first_record: u32,
-        rounds: u64,
-        random: &mut Random,
-    ) -> Option<String> {
+    fn first_success(&self, run: &mut Session, first_record: u32, rounds: u64, random: &mut Random) -> Option<String> {
         let span = round_span(run);
         (0..rounds).find_map(|_| {
             self.send(run, span, random);
@@ -86,7 +80,7 @@ impl Judge {
     }
 
     /// A success of a request that began with this record or later.
-    fn success(&self, run: &dyn Session, first_record: u32) -> Option<String> {
+    fn success(&self, run: &Session, first_record: u32) -> Option<String> {
         if let Some(shows_progress) = self.event {
             let rows = run.events(None, (run.record_count() - first_record) as usize, None, &[], Lang::En);
             return rows.into_iter().map(|row| row.words).find(|words| shows_progress(words));
@@ -104,7 +98,7 @@ impl Judge {
 }
 
 /// A crash, a pause, cuts, a slow node, or slow or lossy links. Delays range from a twentieth of `pace` to three times it.
-pub fn lasting_fault(run: &dyn Session, random: &mut Random) -> Vec<Input> {
+pub fn lasting_fault(run: &Session, random: &mut Random) -> Vec<Input> {
     let nodes = Vec::from_iter(run.nodes().into_iter().map(|(id, ..)| id));
     let [one, other] = [(); 2].map(|()| nodes[random.below(nodes.len() as u64) as usize]);
     let delay = Micros(run.pace().0 * [1, 3, 6, 12, 24, 60][random.below(6) as usize] / 20);
@@ -132,7 +126,7 @@ pub fn lasting_fault(run: &dyn Session, random: &mut Random) -> Vec<Input> {
 }
 
 /// The time for one round of requests: a pace, and some round trips over the slowest link.
-fn round_span(run: &dyn Session) -> Micros {
+fn round_span(run: &Session) -> Micros {
     let delays = run.script().0.into_iter().filter_map(|entry| match entry.input {
         Input::Link(_, LinkChange::Latency(latency)) => Some(mean_latency(latency)),
         Input::Node(_, NodeFault::Slow(late)) => Some(late),
@@ -141,7 +135,7 @@ fn round_span(run: &dyn Session) -> Micros {
     run.pace() + Micros(4 * delays.max().unwrap_or_default().0)
 }
 
-fn open(entry: &Entry, params: &Params, seed: u64) -> Box<dyn Session> {
+fn open(entry: &Entry, params: &Params, seed: u64) -> Box<Session> {
     let mut run = (entry.open)(params.clone(), seed).unwrap();
     run.set_questions(false);
     run.set_violation_stops(false);
@@ -170,19 +164,19 @@ fn with_options(entry: &Entry, algorithm: &Params, seed: u64) -> Params {
 fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
     let (algorithms, random) = (entry.algorithms(), &mut Random::stream(seed, 0));
     let mut run = open(entry, &with_options(entry, &algorithms[seed as usize % algorithms.len()], seed), seed);
-    let (judge, pace) = (judge(&*run), run.pace());
+    let (judge, pace) = (judge(&run), run.pace());
     run.advance(pace + pace, STEPS_MAX);
     for _ in 0..=random.below(3) {
         judge
             .iter()
             .filter(|_| !seed.is_multiple_of(4))
-            .for_each(|judge| judge.send(&mut *run, random.span(Micros(1), pace), random));
+            .for_each(|judge| judge.send(&mut run, random.span(Micros(1), pace), random));
         // Some are refused, such as a second crash of one node.
-        lasting_fault(&*run, random).into_iter().for_each(|input| _ = run.inject(input));
+        lasting_fault(&run, random).into_iter().for_each(|input| _ = run.inject(input));
     }
     run.advance(run.status().now + Micros(pace.0 * random.below(3)), STEPS_MAX);
-    let outlook = kit::session::outlook(&*run, Lang::En).expect("every lesson has an outlook");
-    let (mut first_record, link, span) = (run.record_count(), run.link().unwrap(), round_span(&*run));
+    let outlook = kit::session::outlook(&run, Lang::En).expect("every lesson has an outlook");
+    let (mut first_record, link, span) = (run.record_count(), run.link().unwrap(), round_span(&run));
     let rounds = match outlook.progress {
         Progress::Promised => ROUNDS,
         Progress::Denied => ROUNDS / 2,
@@ -194,7 +188,7 @@ fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
         run.advance(run.status().now + span, STEPS_MAX);
         first_record = run.record_count();
     }
-    let success = judge.first_success(&mut *run, first_record, rounds, random);
+    let success = judge.first_success(&mut run, first_record, rounds, random);
     let is_true = success.is_some() == (outlook.progress == Progress::Promised);
     let id = entry.about.id;
     (outlook.progress, (!is_true).then(|| format!("{id} {seed}: “{}”, but {success:?}: {link}", outlook.sentence)))
@@ -205,12 +199,12 @@ fn raft_tells_when_redirects_keep_its_client_from_the_new_leader() {
     let mut loops = 0;
     for (follower, others) in [("S1", "S2,S3,S4"), ("S2", "S1,S3,S4"), ("S3", "S1,S2,S4"), ("S4", "S1,S2,S3")] {
         let mut run = raft_with_leader();
-        act(&mut *run, "request C1 put x 1");
-        wait(&mut *run, 200);
-        act(&mut *run, &format!("partition S5,{follower} | {others}"));
-        let now = report_after(&mut *run, 1_000).conclusion.unwrap();
-        act(&mut *run, "request C1 put x 2");
-        wait(&mut *run, 10_000);
+        act(&mut run, "request C1 put x 1");
+        wait(&mut run, 200);
+        act(&mut run, &format!("partition S5,{follower} | {others}"));
+        let now = report_after(&mut run, 1_000).conclusion.unwrap();
+        act(&mut run, "request C1 put x 2");
+        wait(&mut run, 10_000);
         let is_answered = matches!(run.history(1, Lang::En)[0].outcome, Outcome::Answered(_));
         let detour = format!("C1 tries {follower}, which sends it back.");
         assert_eq!(now.contains(&detour), !is_answered, "{now}");
@@ -224,15 +218,15 @@ fn raft_tells_when_redirects_keep_its_client_from_the_new_leader() {
 fn a_promise_that_the_trial_refutes_gives_way_to_what_was_seen() {
     let check = |lesson, settings: &[(&'static str, i64)], acts: &[(&str, u64)], expected: &[&str]| {
         let mut run = free_play::open(lesson, settings);
-        wait(&mut *run, 400);
+        wait(&mut run, 400);
         for (script, ms) in acts {
-            act(&mut *run, script);
-            wait(&mut *run, *ms);
+            act(&mut run, script);
+            wait(&mut run, *ms);
         }
-        let outlook = kit::session::outlook(&*run, Lang::En).unwrap();
+        let outlook = kit::session::outlook(&run, Lang::En).unwrap();
         assert_contains_in_order(&outlook.sentence, expected);
         assert!(outlook.progress == Progress::Unstated && !outlook.sentence.contains("enough to"), "{outlook:?}");
-        assert!(report_after(&mut *run, 0).conclusion.unwrap().contains(expected[expected.len() - 1]));
+        assert!(report_after(&mut run, 0).conclusion.unwrap().contains(expected[expected.len() - 1]));
     };
     let (multi_paxos, stuck) = (&[("mode", 1)], "no new write is answered.");
     let old_log = [("crash S1; request C1 put x 1 at S5", 200), ("crash S5; crash S4; cut S2-S3; restart S1", 2_000)];
@@ -263,7 +257,7 @@ fn without_a_fault_the_trial_bears_out_every_lesson() {
         for params in entry.algorithms() {
             let mut run = open(entry, &params, 1);
             run.advance(Micros(4 * run.pace().0), STEPS_MAX);
-            let sentence = kit::session::outlook(&*run, Lang::En).expect("the promise is not withdrawn").sentence;
+            let sentence = kit::session::outlook(&run, Lang::En).expect("the promise is not withdrawn").sentence;
             let has_failure = ["no new", "only at times", "but not for"].iter().any(|it| sentence.contains(it));
             assert!(!has_failure, "{}: {sentence}", entry.about.id);
         }
@@ -273,22 +267,22 @@ fn without_a_fault_the_trial_bears_out_every_lesson() {
 #[test]
 fn each_side_of_a_partition_is_tried() {
     let mut run = free_play::open("paxos", &[]);
-    act(&mut *run, "partition P1,A1,A2 | P2,A3,A4,A5,L1");
-    let now = report_after(&mut *run, 1).conclusion.unwrap();
+    act(&mut run, "partition P1,A1,A2 | P2,A3,A4,A5,L1");
+    let now = report_after(&mut run, 1).conclusion.unwrap();
     assert_contains_in_order(&now, &["P2 can reach at least 3", "a new proposal is answered for P2, but not for P1."]);
 }
 
 #[test]
 fn a_trial_in_slices_promises_nothing_before_its_end_and_then_says_the_same() {
     let mut run = raft_with_leader();
-    act(&mut *run, "crash S5");
-    let (mut narration, calls) = (Narration::of(&*run, 0, None).unwrap(), Cell::new(0));
-    let now = |narration: &Narration| narration.report(&*run, 0, 0, Lang::En).conclusion.unwrap();
+    act(&mut run, "crash S5");
+    let (mut narration, calls) = (Narration::of(&run, 0, None).unwrap(), Cell::new(0));
+    let now = |narration: &Narration| narration.report(&run, 0, 0, Lang::En).conclusion.unwrap();
     let after_50_steps = || calls.replace(calls.get() + 1) % 51 == 50;
-    assert!(!narration.work(&*run, &after_50_steps));
+    assert!(!narration.work(&run, &after_50_steps));
     assert_eq!(now(&narration), "No running server leads.");
-    while !narration.work(&*run, &after_50_steps) {}
-    assert_eq!(now(&narration), kit::session::outlook(&*run, Lang::En).unwrap().sentence);
+    while !narration.work(&run, &after_50_steps) {}
+    assert_eq!(now(&narration), kit::session::outlook(&run, Lang::En).unwrap().sentence);
     assert_contains_in_order(&now(&narration), &["enough to win"]);
 }
 
@@ -301,7 +295,7 @@ fn every_promise_of_progress_is_kept_and_every_denial_holds() {
         // A judge that never sees success would accept every denial.
         let sees_success = |params: &Params| {
             let (mut run, random) = (open(entry, params, 1), &mut Random::stream(1, 0));
-            judge(&*run).is_some_and(|judge| judge.first_success(&mut *run, 0, ROUNDS, random).is_some())
+            judge(&run).is_some_and(|judge| judge.first_success(&mut run, 0, ROUNDS, random).is_some())
         };
         if has_statement != entry.algorithms().iter().any(sees_success) {
             untrue.push(format!("{} has a judge without statements, or the reverse", entry.about.id));

@@ -5,7 +5,7 @@
 
 use crate::free_play::{LAPTOP, act, board, open, raft_with_leader, title, wait};
 use kit::board::{Board, Layout, Showing, intersection};
-use kit::session::{Playable, TableView};
+use kit::session::TableView;
 use netsplit::i18n::Lang;
 use netsplit::scene::{Point, SceneLink, Way};
 use netsplit::sim::{Input, Micros, NodeId};
@@ -19,8 +19,8 @@ fn cuts_between_two_groups_are_named_by_the_groups() {
         ("S1-S2; cut S2-S3; cut S1-S3; cut S4-S5", "You cut 4 links"),
     ] {
         let mut run = raft_with_leader();
-        act(&mut *run, &format!("cut {cuts}"));
-        assert_eq!(title(&*run), expected);
+        act(&mut run, &format!("cut {cuts}"));
+        assert_eq!(title(&run), expected);
     }
 }
 
@@ -28,9 +28,9 @@ fn cuts_between_two_groups_are_named_by_the_groups() {
 fn a_few_links_end_at_the_rift_and_many_are_left_out() {
     for (nodes, groups, stubs) in [(5, "S1,S2 | S3,S4,S5", 6), (9, "S1,S2,S3,S4 | S5,S6,S7,S8,S9", 0)] {
         let mut run = open("raft", &[("nodes", nodes)]);
-        wait(&mut *run, 1);
-        act(&mut *run, &format!("partition {groups}"));
-        let links = board(&*run, LAPTOP, true).links;
+        wait(&mut run, 1);
+        act(&mut run, &format!("partition {groups}"));
+        let links = board(&run, LAPTOP, true).links;
         let drawn = links.iter().filter(|(_, svg)| svg.contains("link__end"));
         assert_eq!(drawn.count(), stubs, "{groups}");
         assert!(links.iter().all(|(_, svg)| svg.contains("link__hit")));
@@ -41,8 +41,8 @@ fn a_few_links_end_at_the_rift_and_many_are_left_out() {
 fn two_modules_without_a_link_between_them_are_one_side() {
     for (groups, sides) in [("M1,M2 | M3,V", 2), ("M1 | M2 | M3,V", 3)] {
         let mut run = open("voting", &[]);
-        wait(&mut *run, 1);
-        act(&mut *run, &format!("partition {groups}"));
+        wait(&mut run, 1);
+        act(&mut run, &format!("partition {groups}"));
         let partition = run.staging(Micros::ZERO, None, Lang::En).partition.expect("the servers are parted");
         assert_eq!(partition.sides.len(), sides, "{groups}");
     }
@@ -65,10 +65,10 @@ fn crosses(way: Way, wall: &[(Point, Point)]) -> bool {
 fn the_wall_has_gaps_for_a_client_that_reaches_both_sides() {
     for (lesson, groups) in [("raft", "S1,S2 | S3,S4,S5"), ("voting", "M1,M2 | M3,V")] {
         let mut run = open(lesson, &[]);
-        wait(&mut *run, 1);
-        act(&mut *run, &format!("partition {groups}"));
+        wait(&mut run, 1);
+        act(&mut run, &format!("partition {groups}"));
         for size in [LAPTOP, Point { x: 390.0, y: 392.0 }] {
-            let board = board(&*run, size, true);
+            let board = board(&run, size, true);
             let wall = wall(&board).unwrap_or_else(|| panic!("{groups} at {size:?} has no wall"));
             let crossed =
                 Vec::from_iter(board.scene.links.iter().filter(|it| crosses(it.way, &wall)).map(|it| it.cut_ab));
@@ -85,13 +85,13 @@ fn no_split_of_the_five_algorithms_has_an_open_link_through_its_wall() {
         // Every division into two groups: bit n of `split` is the side of node n.
         for split in 1..1 << (nodes - 1) {
             let (some, others): (Vec<_>, Vec<_>) = (0..nodes).map(NodeId).partition(|id| split >> id.0 & 1 == 1);
-            let mut run = start.fork().unwrap();
+            let mut run = Box::new(start.fork());
             run.inject(Input::Partition(vec![some.clone(), others.clone()])).unwrap();
             let mut staging = run.staging(Micros::ZERO, None, Lang::En);
             staging.has_list = true;
             let phone = Point {
                 x: 390.0,
-                y: if TableView::read(&*run, &mut staging, Lang::En).is_some() { 219.0 } else { 392.0 },
+                y: if TableView::read(&run, &mut staging, Lang::En).is_some() { 219.0 } else { 392.0 },
             };
             for (screen, size) in [Point { x: 922.0, y: 450.0 }, phone].into_iter().enumerate() {
                 let mut layout = Layout::default();
@@ -129,9 +129,9 @@ fn no_split_of_the_five_algorithms_has_an_open_link_through_its_wall() {
 #[test]
 fn two_proposers_do_not_swap_places() {
     let mut run = open("paxos", &[]);
-    wait(&mut *run, 1);
+    wait(&mut run, 1);
     let is_left = |board: Board| board.figures[0].area.at.x < board.figures[1].area.at.x;
-    let before = is_left(board(&*run, LAPTOP, true));
-    act(&mut *run, "partition P1,A1,A2 | P2,A3,A4,A5,L1");
-    assert_eq!(is_left(board(&*run, LAPTOP, true)), before);
+    let before = is_left(board(&run, LAPTOP, true));
+    act(&mut run, "partition P1,A1,A2 | P2,A3,A4,A5,L1");
+    assert_eq!(is_left(board(&run, LAPTOP, true)), before);
 }

@@ -19,7 +19,7 @@ fn open(id: &str, side: usize) -> Trial {
 }
 
 fn outcomes(trial: &mut Trial) -> [String; 2] {
-    trial.player.update(&*trial.run);
+    trial.player.update(&trial.run);
     trial.outcomes().expect("there is an act").map(|it| it.words)
 }
 
@@ -27,8 +27,8 @@ fn outcomes(trial: &mut Trial) -> [String; 2] {
 fn the_switch_replays_the_learners_own_acts() {
     for side in [0, 1] {
         let mut trial = open("retry", side);
-        act(&mut *trial.run, "request C1 pay 7");
-        fault_message(&mut *trial.run, "pay 7", MessageFault::Duplicate);
+        act(&mut trial.run, "request C1 pay 7");
+        fault_message(&mut trial.run, "pay 7", MessageFault::Duplicate);
         assert_eq!(outcomes(&mut trial), ["charged once", "charged twice"]);
         assert!(trial.view().has_own_acts && trial.view().missing.1.is_empty());
     }
@@ -37,14 +37,14 @@ fn the_switch_replays_the_learners_own_acts() {
 #[test]
 fn a_message_is_matched_by_what_it_is_and_not_by_its_number() {
     let mut trial = open("primary-backup", WITH_SAFEGUARD);
-    act(&mut *trial.run, "request C1 put x 9");
-    fault_message(&mut *trial.run, "written", MessageFault::Drop);
+    act(&mut trial.run, "request C1 put x 9");
+    fault_message(&mut trial.run, "written", MessageFault::Drop);
     outcomes(&mut trial);
     let [(one, lost), (other, also_lost)] = [(); 2].map(|()| {
-        trial.player.switch(&mut *trial.run);
+        trial.player.switch(&mut trial.run);
         trial.watch();
 
-        (trial.run.script().0.pop().map(|it| it.input), crate::free_play::title(&*trial.run))
+        (trial.run.script().0.pop().map(|it| it.input), crate::free_play::title(&trial.run))
     });
     assert_ne!(one, other);
     assert_eq!(lost, also_lost);
@@ -69,9 +69,9 @@ fn undo_takes_back_a_whole_press() {
     let start = (trial.view(), trial.run.digest());
     assert!(trial.press(0) && trial.press(1));
     trial.wait(Micros(1));
-    trial.player.undo(&mut *trial.run);
+    trial.player.undo(&mut trial.run);
     assert_eq!(trial.view().next, Some(1));
-    trial.player.undo(&mut *trial.run);
+    trial.player.undo(&mut trial.run);
     assert_eq!((trial.view(), trial.run.digest()), start);
 }
 
@@ -83,7 +83,7 @@ fn undoing_the_payment_leaves_its_reply_to_be_lost_again() {
     assert_eq!(armed.awaited, Some((NodeId(0), NodeId(3), MessageFault::Drop)));
     assert!(trial.press(1));
     trial.watch();
-    trial.player.undo(&mut *trial.run);
+    trial.player.undo(&mut trial.run);
     assert_eq!(trial.view(), armed);
 }
 
@@ -93,7 +93,7 @@ fn a_lease_that_has_expired_is_not_blamed_on_a_write() {
     trial.wait(Micros::from_s(3));
     assert!(trial.press(1));
     trial.watch();
-    let explanation = trial.player.explanation(&*trial.run, Lang::En).expect("the press is explained");
+    let explanation = trial.player.explanation(&trial.run, Lang::En).expect("the press is explained");
     let sentences: Vec<&str> = explanation.consequences.iter().map(|it| &*it.sentence).collect();
     assert!(sentences.iter().all(|it| !it.contains("write")), "{sentences:?}");
     assert_contains_in_order(sentences[0], &["has expired"]);
@@ -102,14 +102,14 @@ fn a_lease_that_has_expired_is_not_blamed_on_a_write() {
 #[test]
 fn both_outcomes_follow_a_run_that_ends_after_the_horizon() {
     let mut trial = open("paxos", WITH_SAFEGUARD);
-    act(&mut *trial.run, "slow P1 400ms; request P1 propose 1");
-    trial.player.update(&*trial.run);
+    act(&mut trial.run, "slow P1 400ms; request P1 propose 1");
+    trial.player.update(&trial.run);
     trial.wait(trial.view().horizon.unwrap() - trial.run.status().now);
     assert_eq!((&*trial.present()[0].words, trial.view().is_settled), ("nobody has the seat yet", false));
-    wait(&mut *trial.run, 30_000);
+    wait(&mut trial.run, 30_000);
     assert_eq!(outcomes(&mut trial), ["only P1 gets the seat"; 2]);
     let now = trial.run.status().now;
-    trial.player.switch(&mut *trial.run);
+    trial.player.switch(&mut trial.run);
     trial.watch();
     assert_eq!((trial.run.status().now, trial.view().compared_at), (now, None), "Watch comes back to the same moment");
 }
@@ -117,7 +117,7 @@ fn both_outcomes_follow_a_run_that_ends_after_the_horizon() {
 #[test]
 fn an_outcome_is_not_final_while_a_later_election_will_change_it() {
     let mut trial = open("raft", WITH_SAFEGUARD);
-    act(&mut *trial.run, "crash S2; crash S5; cut S1-S3");
+    act(&mut trial.run, "crash S2; crash S5; cut S1-S3");
     trial.present();
     let horizon = trial.view().horizon.unwrap();
     trial.wait(horizon - trial.run.status().now);
@@ -130,16 +130,16 @@ fn an_outcome_is_not_final_while_a_later_election_will_change_it() {
 #[test]
 fn an_outcome_is_not_final_before_the_learners_own_request_has_ended() {
     let mut trial = open("transactions", WITH_SAFEGUARD);
-    act(&mut *trial.run, "loss all 40%; request C1 move 10 1>2");
+    act(&mut trial.run, "loss all 40%; request C1 move 10 1>2");
     outcomes(&mut trial);
     assert!(trial.view().is_settled && trial.run.history(9, Lang::En).iter().all(|it| it.ended.is_some()));
-    assert_contains_in_order(&crate::free_play::lines_after(&mut *trial.run, 0), &["That request was an earlier one."]);
+    assert_contains_in_order(&crate::free_play::lines_after(&mut trial.run, 0), &["That request was an earlier one."]);
 }
 
 #[test]
 fn equal_outcomes_differ_if_the_client_was_told_something_else() {
     let mut trial = open("primary-backup", WITH_SAFEGUARD);
-    act(&mut *trial.run, "cut S1-S2; request C1 put x 1");
+    act(&mut trial.run, "cut S1-S2; request C1 put x 1");
     let [with, without] = outcomes(&mut trial);
     assert!(without.ends_with("; C1 is told “written”") && !with.contains("written”"), "{with} | {without}");
 }
@@ -160,12 +160,12 @@ fn before_the_horizon_only_a_violation_is_judged() {
 #[test]
 fn beyond_the_limit_both_sides_stay_at_one_named_moment() {
     let mut trial = open("raft", WITH_SAFEGUARD);
-    act(&mut *trial.run, "crash S2");
+    act(&mut trial.run, "crash S2");
     while trial.run.record_count() < 51_000 {
-        wait(&mut *trial.run, 1_000);
+        wait(&mut trial.run, 1_000);
     }
     let [one, later] = [(); 2].map(|()| {
-        wait(&mut *trial.run, 1_000);
+        wait(&mut trial.run, 1_000);
         (trial.present(), trial.view().compared_at.expect("the moment is named"))
     });
     assert_eq!(one, later);
@@ -198,7 +198,7 @@ fn the_race_takes_the_place_of_earlier_presses_which_stay_as_a_branch() {
 #[test]
 fn where_nothing_moves_after_a_fault_the_request_is_pointed_at() {
     let mut trial = open("voting", WITH_SAFEGUARD);
-    act(&mut *trial.run, "crash M2");
+    act(&mut trial.run, "crash M2");
     trial.present();
     let view = trial.view();
     assert_eq!(view.suggestions[view.starter.unwrap()].label, "Compute 7²");

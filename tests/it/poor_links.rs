@@ -12,9 +12,9 @@ fn count(board: &Board, class: &str) -> usize {
 fn a_poor_link_says_how_poor_and_like_ones_share_a_label() {
     let check = |script: &str, (poor, lossy): (usize, usize), labels: &[&str]| {
         let mut run = raft_with_leader();
-        act(&mut *run, script);
+        act(&mut run, script);
         for size in [LAPTOP, Point { x: 390.0, y: 392.0 }] {
-            let board = board(&*run, size, true);
+            let board = board(&run, size, true);
             assert_eq!((count(&board, "link--poor"), count(&board, "link--lossy")), (poor, lossy), "{script}");
             let found = board.words().filter(|words| words.contains("takes") || words.contains("loses"));
             assert_eq!(Vec::from_iter(found), labels, "{script}");
@@ -31,11 +31,11 @@ fn a_poor_link_says_how_poor_and_like_ones_share_a_label() {
 #[test]
 fn in_heavy_traffic_few_messages_have_labels_and_none_shows_on_a_third_plate() {
     let mut run = raft_with_leader();
-    act(&mut *run, "latency all fixed 200ms");
+    act(&mut run, "latency all fixed 200ms");
     let mut most_messages = 0;
     for _ in 0..100 {
-        wait(&mut *run, 20);
-        let (board, now) = (board(&*run, LAPTOP, false), run.status().now);
+        wait(&mut run, 20);
+        let (board, now) = (board(&run, LAPTOP, false), run.status().now);
         let places = board.places(now);
         let is_labelled = |(_, sprite): &(usize, &Sprite)| sprite.look.has_words();
         let labelled = Vec::from_iter(board.sprites.iter().enumerate().filter(is_labelled).map(|(index, _)| index));

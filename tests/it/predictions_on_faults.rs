@@ -39,7 +39,7 @@ monitoring mode=signals / 1000; cut U>M / who-notices / -
 self-healing / 2000; request W1 exit; 1000; pause S1; request W1 exit / gives-up / S1 does not give up
 self-healing / 2000; request S1 rest_for_one; pause S1; request W1 exit / who-restarts / W1 at most";
 
-fn open_with_settings(words: &str) -> Box<dyn Session> {
+fn open_with_settings(words: &str) -> Box<Session> {
     let mut words = words.split(' ');
     let id = words.next().expect("a row begins with a lesson");
     let params = lessons::find(id).expect("the lesson is on the map").params;
@@ -52,7 +52,7 @@ fn open_with_settings(words: &str) -> Box<dyn Session> {
 }
 
 /// Plays a script until this question is asked, and returns its right option.
-fn right_option(run: &mut dyn Session, script: &str, id: &str) -> Option<String> {
+fn right_option(run: &mut Session, script: &str, id: &str) -> Option<String> {
     run.set_questions(true);
     for line in script.split("; ") {
         let wait_ms = line.parse::<u64>().ok();
@@ -81,7 +81,7 @@ fn the_right_option_is_true_after_faults() {
     for case in CASES.lines() {
         let columns = Vec::from_iter(case.split(" / "));
         let [lesson, script, id, expected] = columns[..] else { panic!("{case} needs four columns") };
-        let found = right_option(&mut *open_with_settings(lesson), script, id);
+        let found = right_option(&mut open_with_settings(lesson), script, id);
         if !found.as_deref().unwrap_or(NOT_ASKED).starts_with(expected) {
             wrong.push(format!("{case}: found {found:?}"));
         }

@@ -48,7 +48,7 @@ const CASES: &[(&str, &str, &str, Option<&str>)] = &[
 ];
 
 /// Runs on to a time, and returns the right option of the question `id` if that comes up.
-fn run_to(run: &mut dyn Session, until: Micros, id: &str) -> Option<String> {
+fn run_to(run: &mut Session, until: Micros, id: &str) -> Option<String> {
     loop {
         while let Some(question) = run.prediction() {
             if question.id == id {
@@ -71,13 +71,13 @@ fn right_option(lesson: &str, acts: &str, id: &str) -> Option<String> {
     let mut run = (entry.open)(params, 1).expect("the settings were checked");
     for line in acts.split("; ") {
         let (ms, words) = line.split_once(' ').expect("an act follows its time");
-        if let Some(right) = run_to(&mut *run, Micros::from_ms(ms.parse().expect("a time is a number")), id) {
+        if let Some(right) = run_to(&mut run, Micros::from_ms(ms.parse().expect("a time is a number")), id) {
             return Some(right);
         }
-        act(&mut *run, words);
+        act(&mut run, words);
     }
     let end = run.status().now + Micros::from_s(1);
-    run_to(&mut *run, end, id)
+    run_to(&mut run, end, id)
 }
 
 #[test]

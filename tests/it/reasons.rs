@@ -2,7 +2,7 @@
 //! rules that share no code with the lessons.
 
 use crate::outlooks::lasting_fault;
-use kit::session::{EventRow, Narration, Playable};
+use kit::session::{EventRow, Narration};
 use netsplit::i18n::Lang;
 use netsplit::lessons::{self, Entry};
 use netsplit::session::Session;
@@ -168,7 +168,7 @@ const RULES: &[Rule] = &[
 ];
 
 /// A fault of any sort, the loss of a message, or a repair of everything.
-fn random_act(run: &dyn Session, random: &mut Random) -> Vec<Input> {
+fn random_act(run: &Session, random: &mut Random) -> Vec<Input> {
     let mut messages = run.scene(Micros::ZERO, Lang::En).messages;
     messages.retain(|it| it.lost.is_none());
     match (random.below(5), messages.get(random.below(messages.len() as u64) as usize)) {
@@ -207,10 +207,10 @@ fn play(entry: &Entry, seed: u64) -> Result<Vec<&'static str>, String> {
             _ = run.inject(Input::Request(choice.node, choice.request.clone()));
         }
         run.advance(run.status().now + pace, random.below(24) as u32);
-        random_act(&*run, random).into_iter().for_each(|input| _ = run.inject(input));
+        random_act(&run, random).into_iter().for_each(|input| _ = run.inject(input));
         run.advance(run.status().now + Micros(pace.0 * random.below(6)), STEPS_MAX);
         // The trial is left out, since it adds no cause from the past.
-        let Some(report) = Narration::of(&*run, 0, None).map(|it| it.report(&*run, 0, 0, Lang::En)) else { continue };
+        let Some(report) = Narration::of(&run, 0, None).map(|it| it.report(&run, 0, 0, Lang::En)) else { continue };
         let sentence = report.conclusion.unwrap_or_default();
         if has_plural_of_one(&sentence) {
             return Err(format!("{id} {seed}: “{sentence}”"));

@@ -25,7 +25,7 @@ fn replay(rows: &str, count: usize) {
         let entry = lessons::find(id).expect(row);
         let run = (entry.open_link)(link).expect(row);
         assert_eq!(digest_hex(run.digest()), digest, "{row}");
-        let view = Player::resume(&*run, entry.open).expect(row).view(&*run, Lang::En);
+        let view = Player::resume(&run, entry.open).expect(row).view(&run, Lang::En);
         assert_eq!((&*view.side.to_string(), view.has_acts, view.has_own_acts), (side, true, false), "{row}");
     }
 }

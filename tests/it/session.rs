@@ -5,19 +5,19 @@ use netsplit::session::{Advance, LinkError, Params, STEPS_MAX, Session};
 use netsplit::sim::{Input, InputError, Micros, NodeFault, NodeId, Target};
 use proptest::prelude::*;
 
-fn raft(seed: u64) -> Box<dyn Session> {
+fn raft(seed: u64) -> Box<Session> {
     let entry = lessons::find("raft").expect("the raft lesson is there");
     let mut session = (entry.open)(Params::defaults(entry.params), seed).expect("defaults hold");
     session.set_questions(false);
     session
 }
 
-fn reopen(link: &str) -> Box<dyn Session> {
+fn reopen(link: &str) -> Box<Session> {
     let entry = lessons::find("raft").expect("the raft lesson is there");
     (entry.open_link)(link).expect("a link that was just made opens")
 }
 
-fn run_to(session: &mut dyn Session, at: Micros) {
+fn run_to(session: &mut Session, at: Micros) {
     assert_eq!(session.advance(at, STEPS_MAX), Advance::Reached);
 }
 
@@ -26,17 +26,17 @@ fn crash(node: u16) -> Input {
 }
 
 /// One second of Raft. The leader crashes at 400 ms, and S1 to S3 are paused at 700 ms.
-fn eventful(seed: u64) -> Box<dyn Session> {
+fn eventful(seed: u64) -> Box<Session> {
     let mut session = raft(seed);
-    run_to(&mut *session, Micros::from_ms(400));
+    run_to(&mut session, Micros::from_ms(400));
     let leader = Input::Node(Target::Role(0), NodeFault::Crash);
     session.inject(leader).expect("a leader is elected within 400 ms");
-    run_to(&mut *session, Micros::from_ms(700));
+    run_to(&mut session, Micros::from_ms(700));
     for id in 0..3 {
         // Pausing is refused if this node is the crashed leader.
         let _ = session.inject(Input::node(NodeId(id), NodeFault::Pause));
     }
-    run_to(&mut *session, Micros::from_s(1));
+    run_to(&mut session, Micros::from_s(1));
     session
 }
 
@@ -84,7 +84,7 @@ fn an_act_in_the_past_starts_a_branch_and_loses_nothing() {
     assert_eq!(branches.len(), 2);
     assert!(branches[1].current);
     assert_eq!(branches[1].parent.map(|(id, ..)| id), Some(0));
-    run_to(&mut *session, Micros::from_s(1));
+    run_to(&mut session, Micros::from_s(1));
     assert_ne!(session.digest(), before);
     assert!(session.switch_branch(0));
     session.seek(end);
@@ -244,8 +244,8 @@ fn chinese_words_stand_together_and_latin_names_apart() {
     use netsplit::i18n::Lang;
     use netsplit::session::words::{Act, NamesOf, parse};
     let mut session = raft(1);
-    run_to(&mut *session, Micros::from_ms(10));
-    let chinese_text = |session: &mut dyn Session, act: &str| {
+    run_to(&mut session, Micros::from_ms(10));
+    let chinese_text = |session: &mut Session, act: &str| {
         let text = parse(&format!("10ms {act}"), &NamesOf(session)).expect("the act is sound");
         let Some(Act::Input(input)) = text.acts.into_iter().next().map(|act| act.act) else {
             panic!("{act} is an input");
@@ -254,11 +254,11 @@ fn chinese_words_stand_together_and_latin_names_apart() {
         let row = session.events(None, 1, None, &[], Lang::Zh);
         row.into_iter().next().expect("it is told").words
     };
-    let role = chinese_text(&mut *session, "every 5s: pause leader");
+    let role = chinese_text(&mut session, "every 5s: pause leader");
     assert!(role.contains("暂停领导者"), "{role}");
-    let role = chinese_text(&mut *session, "every 5s: skew leader +40ms");
+    let role = chinese_text(&mut session, "every 5s: skew leader +40ms");
     assert!(role.contains("领导者的时钟拨动 40 ms"), "{role}");
-    let node = chinese_text(&mut *session, "pause 1");
+    let node = chinese_text(&mut session, "pause 1");
     assert!(node.contains("暂停 S1"), "{node}");
 }
 
@@ -266,7 +266,7 @@ fn chinese_words_stand_together_and_latin_names_apart() {
 fn a_node_in_words_names_what_is_wrong_with_it() {
     use netsplit::i18n::Lang;
     let mut session = raft(1);
-    run_to(&mut *session, Micros::from_ms(10));
+    run_to(&mut session, Micros::from_ms(10));
     let slow = Input::node(NodeId(1), NodeFault::Slow(Micros::from_ms(40)));
     session.inject(slow).expect("it is up");
     let words = |lang| session.scene(Micros::ZERO, lang).nodes[1].words.clone();

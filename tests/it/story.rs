@@ -11,7 +11,7 @@ const CORRECT: i64 = 0;
 const PAXOS_VOTES_IGNORED: i64 = 2;
 const RETRY_NO_BUDGET: i64 = 3;
 
-fn open(id: &str, seed: u64) -> Box<dyn Session> {
+fn open(id: &str, seed: u64) -> Box<Session> {
     let entry = lessons::find(id).expect("the lesson is on the map");
     (entry.open)(Params::defaults(entry.params), seed).expect("defaults are allowed")
 }

@@ -2,7 +2,6 @@
 
 use crate::free_play::{act, assert_contains_in_order, open, raft_with_leader, wait};
 use kit::entry::living_run;
-use kit::session::Playable;
 use netsplit::i18n::Lang;
 use netsplit::lessons;
 use netsplit::session::Session;
@@ -10,14 +9,13 @@ use netsplit::sim::Input;
 
 #[test]
 fn a_task_that_lacks_only_time_says_when_it_will_be_solved() {
-    let unmet = |run: &dyn Session| {
-        run.conditions("no-leader", Lang::En).into_iter().filter(|it| !it.is_met).collect::<Vec<_>>()
-    };
-    assert_contains_in_order(&unmet(&*raft_with_leader())[0].words, &["S5"]);
+    let unmet =
+        |run: &Session| run.conditions("no-leader", Lang::En).into_iter().filter(|it| !it.is_met).collect::<Vec<_>>();
+    assert_contains_in_order(&unmet(&raft_with_leader())[0].words, &["S5"]);
     let mut run = open("raft", &[]);
-    act(&mut *run, "partition S1,S2 | S3,S4 | S5");
-    wait(&mut *run, 4_000);
-    let [time] = &unmet(&*run)[..] else { panic!("{:?}", unmet(&*run)) };
+    act(&mut run, "partition S1,S2 | S3,S4 | S5");
+    wait(&mut run, 4_000);
+    let [time] = &unmet(&run)[..] else { panic!("{:?}", unmet(&run)) };
     assert_contains_in_order(&time.words, &["4 s of 10 s"]);
     run.advance(time.met_at.expect("only time is missing"), u32::MAX);
     run.step();
@@ -40,7 +38,7 @@ fn requests_in_the_background_are_no_fault_of_the_learner() {
     let mut tried = 0;
     for entry in lessons::all() {
         let mut run = living_run(entry, entry.first_params(), 1, true).expect("it opens");
-        wait(&mut *run, 6_000);
+        wait(&mut run, 6_000);
         run.inject(Input::StopSchedules).expect("it is possible");
         for task in run.tasks() {
             for it in run.conditions(task.id, Lang::En) {

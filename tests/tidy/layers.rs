@@ -53,7 +53,7 @@ const IN_SESSION: [(&str, &[&str]); 14] = [
     ("view", &["describe", "lesson", "api", "world"]),
     ("run", &["script", "lesson", "api", "world", "view"]),
     ("search", &["script", "lesson", "api", "world", "run"]),
-    ("words", &["script", "describe", "lesson", "api"]),
+    ("words", &["script", "describe", "lesson", "api", "run"]),
     ("export", &["lesson", "api", "world", "run"]),
     ("narration", &["script", "lesson", "api", "world", "view", "run"]),
     ("play", &["script", "lesson", "api", "world", "view", "run", "search", "words"]),
@@ -199,8 +199,8 @@ fn breaches_within<'a>(
     for (at, word) in source.words() {
         // If a path reaches the folder's root here, by name or by enough `super`s, find where that prefix ends.
         let end = if word == root && !code[..at].ends_with("super::") {
-            // `api::session` is a file, not the top.
-            (!code[..at].ends_with("api::")).then_some(at + word.len())
+            // `run::session` is a file, not the top.
+            (!code[..at].ends_with("run::")).then_some(at + word.len())
         } else if word == "super" && !code[..at].ends_with("super::") {
             let (supers, end) = count_supers(code, at);
             let is_nested = source.is_test(at) && !inside.ends_with("tests.rs");
@@ -350,7 +350,7 @@ mod tests {
         check("world/a.rs", "use crate::session::Run;", &[(1, "Run", REEXPORT)]);
         check("words/mod.rs", "use super::*;", &[(1, "*", REEXPORT)]);
         check("new/a.rs", "", &[(1, "new", UNLISTED)]);
-        check("run/a.rs", "use crate::session::api::session::Session; use super::b::B;", &[]);
+        check("run/a.rs", "use crate::session::run::session::Session; use super::b::B;", &[]);
         check("script.rs", "#[cfg(test)] mod tests { use super::*; }", &[]);
     }
 

@@ -56,7 +56,6 @@ fn breaches(path: &str, text: &str) -> Vec<Breach> {
         all.extend(layers::breaches(&source));
         all.extend(determinism::breaches(&source));
         all.extend(leftovers::in_code(&source));
-        all.extend(session::in_code(&source));
         all.extend(size::breaches(&source));
         all.extend(skips::in_code(&source));
         all.extend(storage::in_code(&source));

@@ -50,7 +50,7 @@ fn handlers_a_second() {
     );
 }
 
-fn long_run() -> Box<dyn Session> {
+fn long_run() -> Box<Session> {
     let entry = lessons::find("raft").expect("the raft lesson is there");
     let params = Params::defaults(entry.params)
         .with(entry.params, "write_every_ms", 500)
@@ -82,7 +82,7 @@ fn a_scorecard_against_300_000_steps_of_raft() {
 }
 
 /// A run of 100,000 steps, or as many as the lesson allows. Requests keep it going whenever it comes to rest.
-fn longest_run(entry: &Entry, act: fn(Input) -> Input) -> Box<dyn Session> {
+fn longest_run(entry: &Entry, act: fn(Input) -> Input) -> Box<Session> {
     let mut run = (entry.open)(Params::defaults(entry.params), 1).expect("defaults are allowed");
     run.set_questions(false);
     for turn in 0..20_000 {
@@ -109,7 +109,7 @@ fn repeated(input: Input) -> Input {
 }
 
 /// Prints how long it takes to seek to pseudo-random steps, and to step back.
-fn seek_in(name: &str, mut session: Box<dyn Session>) {
+fn seek_in(name: &str, mut session: Box<Session>) {
     let steps = session.status().step;
     let mut worst_ms = 0.0_f64;
     let mut target_step = 12_345_u32;

@@ -4,14 +4,14 @@ use engine::checks::{Kind, Verdict};
 use engine::sim::{NodeId, Record, World};
 use kit::Setting;
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{MessageOf, NoteOf, Params, ReplyOf, Run, Session, Taught};
+use kit::session::{MessageOf, NoteOf, Params, ReplyOf, Session, Taught};
 
 /// A run at the end of its script.
 #[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Played<L: Taught> {
     /// The run, as the page has it.
-    pub run: Run<L>,
+    pub run: Session,
     pub world: World<L::P>,
     /// All that happened, in order.
     pub records: Vec<Record<L::P>>,
@@ -22,7 +22,7 @@ pub fn played<L: Taught>(settings: &[Setting], seed: u64, script: &str) -> Playe
     let params = Params::defaults(L::PARAMS).with_each(L::PARAMS, settings);
     let params = params.expect("the lesson has these settings");
     let mut world = World::new(L::protocol(&params), L::config(&params, seed));
-    let run = Run::<L>::new(params, seed);
+    let run = Session::new::<L>(params, seed);
     let mut run = run.expect("the settings are allowed").started();
     run.set_questions(false);
     run.set_violation_stops(false);

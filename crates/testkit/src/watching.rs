@@ -5,7 +5,7 @@ use engine::explore::drive;
 use engine::i18n::Lang;
 use engine::sim::{Input, Micros, Protocol, World, WorldConfig};
 use kit::Setting;
-use kit::session::{LinearVerdict, Session, Taught, Wording, linearity};
+use kit::session::{LinearVerdict, Taught, Wording, linearity};
 
 /// Asserts that each request in `right` parses and prints back unchanged, and that none in `wrong` parses.
 pub fn requests_read_back<L: Wording>(right: &[&str], wrong: &[&str]) {

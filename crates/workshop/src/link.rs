@@ -59,12 +59,12 @@ impl CodeLink {
     }
 
     /// Its run before the first step, given its compiled source. [`Session::replay`] takes it to the shared moment.
-    pub fn load(&self, program: &Program) -> Result<Box<dyn Session>, LinkError> {
+    pub fn load(&self, program: &Program) -> Result<Box<Session>, LinkError> {
         let Origin { params, seed, .. } = &self.origin;
         let released = self.is_released.then(|| program.released()).flatten();
         let program = released.as_ref().unwrap_or(program);
         let mut run = stage::begin(params.clone(), program, *seed);
-        run.follow(&self.run)?;
+        run.follow_link(&self.run)?;
         Ok(Box::new(run))
     }
 }

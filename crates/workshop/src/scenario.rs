@@ -50,7 +50,7 @@ impl Scenario {
 
     /// A run up to its present moment, and whether acts were left out. Those on single messages are, since another
     /// program sends other messages.
-    pub fn of(run: &dyn Session) -> (Self, bool) {
+    pub fn of(run: &Session) -> (Self, bool) {
         let mut acts: Vec<_> = run.script().0.into_iter().map(|it| (it.at, it.input)).collect();
         let count = acts.len();
         acts.retain(|(_, input)| !matches!(input, Input::Message(..)));
@@ -69,7 +69,7 @@ impl Scenario {
     }
 
     /// Plays it with a program, to its end or to the first violation.
-    pub fn play(&self, assignment: &'static Assignment, program: &Program) -> Box<dyn Session> {
+    pub fn play(&self, assignment: &'static Assignment, program: &Program) -> Box<Session> {
         let mut run = stage::begin(stage::params(assignment, self), program, self.seed);
         run.set_violation_stops(true);
         for (at, input) in &self.acts {

@@ -14,15 +14,15 @@ use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeFault, World};
 use kit::session::experiment::Sample;
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{Lesson, Params, Run, Session};
+use kit::session::{Lesson, Params, Session};
 use kit::{Setting, given};
 use testkit::mistakes_differ;
 use testkit::requests_read_back;
 
 /// Plays acts, separated by semicolons, that must violate no property.
-fn played(settings: &[Setting], acts: &str) -> Run<This> {
+fn played(settings: &[Setting], acts: &str) -> Session {
     let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings);
-    let mut run = Run::new(params.unwrap(), 1).unwrap().started();
+    let mut run = Session::new::<This>(params.unwrap(), 1).unwrap().started();
     run.set_questions(false);
     let script = parse(&acts.replace("; ", "\n"), &NamesOf(&run)).unwrap();
     play(&mut run, &script).unwrap();

@@ -103,13 +103,13 @@ mod tests {
     use engine::sim::Micros;
     use kit::ask;
     use kit::scene::Mark;
-    use kit::session::{Run, Session};
+    use kit::session::Session;
 
     #[test]
     fn a_comparison_has_its_verdict_with_any_number_of_banks() {
         for banks in 2..=6 {
             let params = Params::defaults(&PARAMS).with(&PARAMS, "nodes", banks.into()).expect("in range");
-            let mut run = Run::<ClocksLesson>::new(params, 1).expect("valid");
+            let mut run = Session::new::<ClocksLesson>(params, 1).expect("valid");
             run.set_questions(false);
             let compare = Request::Compare([(NodeId(0), 1), (NodeId(1), 1)]);
             for (ms, node, request) in [

@@ -3,7 +3,7 @@
 use super::QuorumReplicationLesson as This;
 use engine::i18n::Lang;
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{Lesson, LinearVerdict, Params, Run, Session, linearity};
+use kit::session::{Lesson, LinearVerdict, Params, Session, linearity};
 use kit::{given, script};
 use testkit::failures;
 
@@ -35,7 +35,7 @@ fn each_key_is_judged_separately() {
 #[test]
 fn a_read_of_two_values_is_named_as_the_one_that_no_order_explains() {
     let script = "100ms request C1 put 1\n300ms request C2 put 2\n600ms request C1 get\n1s end";
-    let run = Run::<This>::new(Params::defaults(This::PARAMS), 1);
+    let run = Session::new::<This>(Params::defaults(This::PARAMS), 1);
     let mut run = run.unwrap().started();
     run.set_questions(false);
     let script = parse(script, &NamesOf(&run)).unwrap();

@@ -14,7 +14,7 @@ use engine::explore::drive;
 use engine::sim::{Input, Micros, NodeFault, NodeId, World};
 use kit::entry::Opening;
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{Claims, Lesson, Params, Run, Session};
+use kit::session::{Claims, Lesson, Params, Session};
 use kit::{Setting, given, notes};
 use testkit::mistakes_differ;
 use testkit::{requests_read_back, watched};
@@ -115,7 +115,7 @@ fn each_failed_attempt_extends_the_time_for_a_takeover() {
 /// The ids of the properties whose assumptions a script breaks, and of those that it violates.
 fn unclaimed_and_violated(settings: &[Setting], script: &str) -> [Vec<&'static str>; 2] {
     let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings);
-    let mut run = Run::<This>::new(params.unwrap(), 1).unwrap().started();
+    let mut run = Session::new::<This>(params.unwrap(), 1).unwrap().started();
     run.set_questions(false);
     run.set_violation_stops(false);
     let script = parse(&script.replace("; ", "\n"), &NamesOf(&run)).unwrap();
@@ -318,8 +318,8 @@ fn solves(id: &str, settings: &[Setting], script: &str) -> bool {
     let params = params.with_each(This::PARAMS, task.params).unwrap();
     let mut session = (Opening::of::<This>().open)(params, 1).unwrap();
     session.set_questions(false);
-    let script = parse(&script.replace("; ", "\n"), &NamesOf(&*session)).unwrap();
-    play(&mut *session, &script).unwrap();
+    let script = parse(&script.replace("; ", "\n"), &NamesOf(&session)).unwrap();
+    play(&mut session, &script).unwrap();
     session.tasks().iter().any(|task| task.id == id && task.solved.is_some())
 }
 

@@ -8,7 +8,7 @@ use engine::checks::{Verdict, Watch};
 use engine::explore::drive;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, What};
 use kit::session::words::{Act, NamesOf, parse, play};
-use kit::session::{Claims, HuntAsk, HuntEnd, Lesson, Params, Run, Session, hunt};
+use kit::session::{Claims, HuntAsk, HuntEnd, Lesson, Params, Session, hunt};
 use kit::{Setting, answers, given, notes};
 use testkit::{ids, requests_read_back};
 
@@ -32,7 +32,7 @@ fn played(settings: &[Setting], script: &str) -> Played {
 
 fn played_with_protocol(healing: Healing, settings: &[Setting], script: &str) -> Played {
     let params = params(settings);
-    let names = Run::<This>::new(params.clone(), 1).unwrap();
+    let names = Session::new::<This>(params.clone(), 1).unwrap();
     let script = parse(&script.replace("; ", "\n"), &NamesOf(&names)).unwrap();
     let acts = script.acts.into_iter().map(|timed| match timed.act {
         Act::Input(input) => (timed.at, input),
@@ -201,7 +201,7 @@ fn nineteen_workers_never_recover_without_backoff() {
 #[test]
 fn the_properties_hold_while_the_operator_changes_settings() {
     for settings in [&[], PROBES, RECONCILE] {
-        let mut run = Run::<This>::new(params(settings), 1).unwrap().started();
+        let mut run = Session::new::<This>(params(settings), 1).unwrap().started();
         run.set_questions(false);
         let script = parse("1s crash 3", &NamesOf(&run)).unwrap();
         play(&mut run, &script).unwrap();

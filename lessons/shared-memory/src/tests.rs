@@ -12,7 +12,7 @@ use engine::explore::drive;
 use engine::protocols::register::{Command, Reply};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, RecordId, What, World};
 use kit::register::FIRST_WRITE;
-use kit::session::{Claims, Lesson, Params, Session};
+use kit::session::{Claims, Lesson, Params};
 use kit::{ask, given, script, world};
 use litemap::LiteMap;
 use testkit::{failures, ids, measures, mistakes_differ, played, watched};

@@ -12,7 +12,7 @@ use engine::i18n::Lang;
 use engine::sim::{DiskFault, Input, Micros, NodeFault, NodeId, Random, What};
 use kit::session::experiment::{Sample, Summary};
 use kit::session::words::{Act, NamesOf, parse};
-use kit::session::{Claims, Drive, Driven, Lesson, Params, Run, Session};
+use kit::session::{Claims, Drive, Driven, Lesson, Params, Session};
 use kit::{Setting, given, notes, sent};
 use testkit::{ids, requests_read_back};
 
@@ -43,7 +43,7 @@ impl Played {
 /// Plays a script whose acts are separated by semicolons. Impossible acts are ignored.
 fn play(settings: &[Setting], script: &str, seed: u64) -> Played {
     let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings).unwrap();
-    let run = Run::<This>::new(params.clone(), seed).unwrap();
+    let run = Session::new::<This>(params.clone(), seed).unwrap();
     let mut acts = Vec::new();
     for act in parse(&script.replace(';', "\n"), &NamesOf(&run)).unwrap().acts {
         if let Act::Input(input) = act.act {
@@ -245,7 +245,7 @@ fn the_question_on_recovery_comes_while_the_coordinator_is_down() {
     let (coordinator, all_abort) = (3, 1);
     for seed in 1..30 {
         let params = Params::defaults(This::PARAMS);
-        let run: &mut dyn Session = &mut Run::<This>::new(params, seed).unwrap();
+        let run: &mut Session = &mut Session::new::<This>(params, seed).unwrap();
         let mut answers = Vec::new();
         while let Some(mut drive) = Drive::begin_unwatched(run) {
             let mut frames = (0..2_000).map(|_| drive.frame(run, frame_us));
@@ -279,7 +279,7 @@ fn the_saga_story_omits_only_the_steps_that_cannot_happen() {
     ];
     for (settings, steps) in cases {
         let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings);
-        let run: &mut dyn Session = &mut Run::<This>::new(params.unwrap(), 1).unwrap();
+        let run: &mut Session = &mut Session::new::<This>(params.unwrap(), 1).unwrap();
         run.set_questions(false);
         while let Some(mut drive) = Drive::begin_unwatched(run) {
             let end = (0..2_000).map(|_| drive.frame(run, frame_us)).find(|it| *it != Driven::Going);

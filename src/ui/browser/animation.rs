@@ -14,7 +14,7 @@ use wasm_bindgen::closure::Closure;
 pub const STEPS_PER_FRAME: u32 = 600;
 
 /// Advances a run towards `until`. Returns `Advance::Budget` if the frame's steps or its real time run out first.
-pub fn advance(run: &mut dyn Session, until: Micros) -> Advance {
+pub fn advance(run: &mut Session, until: Micros) -> Advance {
     let slice = Slice::begin();
     for _ in 0..STEPS_PER_FRAME {
         let ended = run.advance(until, 1);

@@ -13,12 +13,7 @@ use crate::ui::site::map;
 use yew::prelude::*;
 
 /// A button for each story that the course does not withhold; nothing for a lesson with only one story.
-pub(in crate::ui) fn tracks_row_in(
-    course: Option<&Part>,
-    lang: Lang,
-    run: &dyn Session,
-    on: &Callback<Command>,
-) -> Html {
+pub(in crate::ui) fn tracks_row_in(course: Option<&Part>, lang: Lang, run: &Session, on: &Callback<Command>) -> Html {
     let (lesson, all) = (run.about().id, tracks(run.about().id));
     let is_offered = |index: &usize| match (course, stories(lesson).get(*index)) {
         (Some(course), Some(story)) => !is_withheld(course, lesson, story.name),
@@ -38,7 +33,7 @@ pub(in crate::ui) fn tracks_row_in(
 }
 
 /// The track whose parameter values the run has.
-pub fn running_track(run: &dyn Session) -> Option<&'static Track> {
+pub fn running_track(run: &Session) -> Option<&'static Track> {
     crate::ui::model::stories::running(chunks::opening(run.about().id)?, run.params())
 }
 
@@ -91,7 +86,7 @@ fn start_command(lesson: &str, params: &Params, seed: u64, track: &Track) -> Com
     Command::RestartWith { params, seed }
 }
 
-fn track_button(lang: Lang, run: &dyn Session, track: &'static Track, on: &Callback<Command>) -> Html {
+fn track_button(lang: Lang, run: &Session, track: &'static Track, on: &Callback<Command>) -> Html {
     let running = is_running(run.params(), run.param_specs(), track);
     let command = start_command(run.about().id, run.params(), run.seed(), track);
     html! {

@@ -82,8 +82,8 @@ pub fn LogsPanel(props: &Props) -> Html {
     // Until the reader scrolls, show the entries that the story's card points at.
     let pinned_start = props.staging.card.as_ref().and_then(|card| card.first_column(column_count));
     let run = props.run.0.borrow();
-    let table = reader.borrow_mut().read(&**run, scrolled_start.or(pinned_start), column_count, lang);
-    let Some((mut table, (words, _))) = table.zip(LogReader::about(&**run)) else {
+    let table = reader.borrow_mut().read(&run, scrolled_start.or(pinned_start), column_count, lang);
+    let Some((mut table, (words, _))) = table.zip(LogReader::about(&run)) else {
         return Html::default();
     };
     if let Setting::Main { next, matched } = props.setting {

@@ -33,7 +33,7 @@ use wide::use_wide;
 use yew::prelude::*;
 
 /// Makes a text of the run, in the reader's language.
-pub type Describe = fn(&dyn Session, Lang) -> String;
+pub type Describe = fn(&Session, Lang) -> String;
 
 /// The queries that an open tab makes on the run.
 #[derive(Clone, PartialEq, Debug)]

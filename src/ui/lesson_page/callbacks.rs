@@ -11,7 +11,6 @@ use crate::ui::model::command::Command;
 use crate::ui::model::run::RunCell;
 use crate::ui::model::thing::Thing;
 use crate::ui::stage::timeline::LanesQuery;
-use kit::session::Playable;
 use std::cell::OnceCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -78,7 +77,7 @@ impl RunQueries {
         Self {
             link: Callback::from(move |()| for_link.borrow().link().ok()),
             lanes: lanes(run.clone(), lang),
-            chart: for_chart.map(|run| Callback::from(move |window| run.borrow().chart_in(window, lang))),
+            chart: for_chart.map(|run| Callback::from(move |window| run.borrow().chart_in(Some(window), lang))),
             conditions: OnceCell::new(),
             inspector: OnceCell::new(),
         }

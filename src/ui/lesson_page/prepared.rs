@@ -10,7 +10,7 @@ use std::cell::RefCell;
 
 thread_local! {
     /// The prepared run, with its lesson's id.
-    static PREPARED: RefCell<Option<(&'static str, Box<dyn Session>)>> = const { RefCell::new(None) };
+    static PREPARED: RefCell<Option<(&'static str, Box<Session>)>> = const { RefCell::new(None) };
 }
 
 /// Prepares a lesson's autoplaying run.
@@ -30,7 +30,7 @@ pub async fn prepare(lesson: &'static str) -> Option<()> {
 }
 
 /// Takes the autoplaying run that was prepared for this lesson, or creates one if there is none.
-pub fn take_autoplay_run(opening: &Opening) -> Option<Box<dyn Session>> {
+pub fn take_autoplay_run(opening: &Opening) -> Option<Box<Session>> {
     match PREPARED.take() {
         Some((lesson, run)) if lesson == opening.about.id => Some(run),
         _ => living_run(opening, opening.first_params(), SEED, false),

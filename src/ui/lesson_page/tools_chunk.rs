@@ -23,7 +23,7 @@ pub struct Tools {
     /// Draws help; the callback closes it.
     pub help: fn(&Prefs, &Callback<()>) -> Html,
     /// Returns the inputs that undo the ongoing faults.
-    pub repairs: fn(&dyn Session) -> Vec<Input>,
+    pub repairs: fn(&Session) -> Vec<Input>,
 }
 
 /// The tools' chunk.

@@ -7,7 +7,6 @@ use crate::scene::Subject;
 use crate::session::Session;
 use crate::sim::{Micros, NodeId};
 use kit::board::{Card, Staging};
-use kit::session::Playable;
 
 /// A card that highlights these nodes without numbering them. Pins after a `None` are not drawn.
 pub fn unpinned(nodes: Vec<NodeId>) -> Card {
@@ -16,15 +15,19 @@ pub fn unpinned(nodes: Vec<NodeId>) -> Card {
 
 /// The highlights while the run heads for a card that is hidden, lest it answer a question: the nodes that have taken
 /// part since the last card.
-pub fn before_card(run: &dyn Session, card_index: usize, lang: Lang) -> Option<Card> {
-    Some(unpinned(run.card(card_index, lang)?.others))
+pub fn before_card(run: &Session, card_index: usize, lang: Lang) -> Card {
+    unpinned(run.card(card_index, lang).others)
 }
 
 /// The stage at a question or the summary. It highlights the last card's nodes, and hides messages that were lost
 /// before that card. `linger` is how long a lost message usually stays visible.
-pub fn after_card(run: &dyn Session, linger: Micros, lang: Lang) -> Staging {
+pub fn after_card(run: &Session, linger: Micros, lang: Lang) -> Staging {
     let story = run.story();
-    let last = story.iter().enumerate().rev().find_map(|(index, card)| Some((run.card(index, lang)?, card.reached?)));
+    let last = story
+        .iter()
+        .enumerate()
+        .rev()
+        .find_map(|(index, card)| card.reached.map(|reached| (run.card(index, lang), reached)));
     let Some((card, (step, at))) = last else {
         return run.staging(linger, None, lang);
     };
@@ -48,11 +51,11 @@ mod tests {
         let (mut run, mut walk) = ((retry.open)(retry.first_params(), 1).unwrap(), Walk::default());
         // The third question comes after two messages were lost, and a third reached the crashed service.
         for _ in 0..3 {
-            while walk.next(&mut *run).unwrap() != Stop::Question {}
+            while walk.next(&mut run).unwrap() != Stop::Question {}
         }
         let lost = |staging: &Staging| staging.scene.messages.iter().filter(|it| it.lost.is_some()).count();
         let long = Micros::from_s(60);
-        let staging = after_card(&*run, long, Lang::En);
+        let staging = after_card(&run, long, Lang::En);
         assert_eq!((lost(&run.staging(long, None, Lang::En)), lost(&staging)), (3, 1));
         let card = staging.card.unwrap();
         assert_eq!(card.told(), 0);

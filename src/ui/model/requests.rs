@@ -3,7 +3,7 @@
 use crate::session::{RequestChoice, Session};
 
 /// The clients' requests, each to be sent to the server of this name. None if the lesson's clients choose for themselves.
-pub fn addressed_to(run: &dyn Session, server: &str) -> Vec<RequestChoice> {
+pub fn addressed_to(run: &Session, server: &str) -> Vec<RequestChoice> {
     // Requests are opaque here, so append the server to a request's text form: `get x at S2`. The lesson
     // supports that if the text parses, and prints back the same.
     let addressed = |choice: RequestChoice| {
@@ -31,9 +31,9 @@ mod tests {
         for (id, expect) in [("raft", &["put x 1 at S2", "put y 1 at S2", "get x at S2"][..]), ("paxos", &[])] {
             let entry = crate::lessons::find(id).unwrap();
             let run = (entry.open)(entry.first_params(), 1).unwrap();
-            let offered = addressed_to(&*run, "S2").into_iter().filter_map(|it| run.request_words(&it.request));
+            let offered = addressed_to(&run, "S2").into_iter().filter_map(|it| run.request_words(&it.request));
             assert_eq!(offered.collect::<Vec<_>>(), expect);
-            assert_eq!(addressed_to(&*run, "C1"), []);
+            assert_eq!(addressed_to(&run, "C1"), []);
         }
     }
 

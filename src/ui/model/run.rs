@@ -5,10 +5,10 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A run, shared between the page that owns it and the panels that ask it.
-pub type RunCell = Rc<RefCell<Box<dyn Session>>>;
+pub type RunCell = Rc<RefCell<Box<Session>>>;
 
 /// A run as the page keeps it.
-pub fn cell(run: Box<dyn Session>) -> RunCell {
+pub fn cell(run: Box<Session>) -> RunCell {
     Rc::new(RefCell::new(run))
 }
 

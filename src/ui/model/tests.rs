@@ -13,7 +13,6 @@ use crate::i18n::Lang;
 use crate::lessons::design::scorecard::{Choice, Choices, Level};
 use crate::lessons::find;
 use crate::session::Params;
-use kit::session::Playable;
 
 /// The address of every card, in the order of its story.
 const CARDS: &str = concat!(
@@ -48,7 +47,7 @@ fn story_with_card(hash: &str) -> StoryId {
     let settings = (lesson.tracks)().get(story.place).map_or(&[][..], |track| track.params);
     let params = Params::defaults(lesson.params).with_each(lesson.params, settings).expect(hash);
     let run = (lesson.open)(params, 1).expect(hash);
-    assert!(place_of(&*run, asked(hash, CARD).expect(hash)).is_some(), "{hash}");
+    assert!(place_of(&run, asked(hash, CARD).expect(hash)).is_some(), "{hash}");
     story
 }
 
@@ -171,7 +170,7 @@ fn a_released_story_of_format_2_keeps_its_pointers() {
     let moment = &story.moments[0];
     let run = (find("retry").unwrap().open_link)(&moment.run).unwrap();
     assert_eq!(moment.pointers.iter().flatten().count(), 3);
-    assert!(!moment.has_dangling_pointer(&*run, Lang::En));
+    assert!(!moment.has_dangling_pointer(&run, Lang::En));
 }
 
 #[test]

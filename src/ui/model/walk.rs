@@ -36,7 +36,7 @@ pub struct Walk {
 
 impl Walk {
     /// Goes to the next stop. `None` at the story's end, and where the story cannot go on.
-    pub fn next(&mut self, run: &mut dyn Session) -> Option<Stop> {
+    pub fn next(&mut self, run: &mut Session) -> Option<Stop> {
         if core::mem::take(&mut self.is_at_question) {
             run.pass_question();
         }
@@ -61,7 +61,7 @@ impl Walk {
     /// Plays one frame. Two kinds alternate: in an *act frame* no time passes and the story acts, and in the other the
     /// run advances. Questions are off in an act frame, or the drive would search far ahead for one after each act,
     /// which is slow.
-    fn frame(&mut self, run: &mut dyn Session) -> Option<Driven> {
+    fn frame(&mut self, run: &mut Session) -> Option<Driven> {
         // A new drive always begins with an act frame.
         self.is_act_frame = !self.is_act_frame || self.drive.is_none();
         run.set_questions(!self.is_act_frame);
@@ -79,13 +79,13 @@ impl Walk {
 }
 
 /// The index of the card with this id in a run's story.
-pub fn place_of(run: &dyn Session, card: &str) -> Option<usize> {
+pub fn place_of(run: &Session, card: &str) -> Option<usize> {
     // `LAST_CARD` matches every card, and the search begins at the end.
     run.story().iter().rposition(|it| it.id == card || card == LAST_CARD)
 }
 
 /// Plays a new run up to the card with this id. It stays at its start if its story has no such card.
-pub fn walk_to(run: &mut dyn Session, card: &str) {
+pub fn walk_to(run: &mut Session, card: &str) {
     if let Some(index) = place_of(run, card) {
         let mut walk = Walk::default();
         while walk.next(run).is_some_and(|stop| stop != Stop::Card(index)) {}
@@ -97,10 +97,10 @@ mod tests {
     use super::*;
     use crate::lessons::find;
 
-    fn at(card: &str) -> Box<dyn Session> {
+    fn at(card: &str) -> Box<Session> {
         let retry = find("retry").unwrap();
         let mut run = (retry.open)(retry.first_params(), 1).unwrap();
-        walk_to(&mut *run, card);
+        walk_to(&mut run, card);
         run
     }
 

@@ -32,7 +32,6 @@ mod tests {
     use crate::sim::{Input, Micros};
     use crate::ui::model::route::is_level;
     use crate::ui::model::stories::task_params;
-    use kit::session::Playable;
     use rayon::prelude::*;
 
     const STEPS_MAX: u32 = 3_000;
@@ -41,7 +40,7 @@ mod tests {
     const WAIT_AFTER: u64 = 500;
 
     /// Advances a run by a percentage of its *pace*, the time that the system needs to recover from a fault.
-    fn play(run: &mut dyn Session, percent_of_pace: u64) {
+    fn play(run: &mut Session, percent_of_pace: u64) {
         run.set_questions(false);
         run.set_violation_stops(false);
         run.advance(run.status().now + Micros(run.pace().0 * percent_of_pace / 100), STEPS_MAX);
@@ -53,11 +52,11 @@ mod tests {
         let requests_max = if lesson.about.id == "redundancy" { 1 } else { usize::MAX };
         let solved = (1..).zip(WAITS_BEFORE).filter(|&(seed, wait)| {
             let mut start = (lesson.open)(task_params(lesson, task.params).unwrap(), seed).unwrap();
-            play(&mut *start, wait);
+            play(&mut start, wait);
             start.requests().into_iter().take(requests_max).any(|choice| {
-                let mut run = start.fork().unwrap();
+                let mut run = Box::new(start.fork());
                 let is_sent = run.inject(Input::Request(choice.node, choice.request)).is_ok();
-                play(&mut *run, WAIT_AFTER);
+                play(&mut run, WAIT_AFTER);
                 is_sent && run.tasks().iter().any(|it| it.id == task.id && it.solved.is_some())
             })
         });

@@ -109,7 +109,7 @@ impl Phase {
 
 /// The stage and its caption.
 pub struct Hero {
-    run: Box<dyn Session>,
+    run: Box<Session>,
     phase: Phase,
     /// How much longer the run plays, unless its phase ends earlier.
     time_left: Micros,
@@ -260,7 +260,7 @@ impl Hero {
         }
         let reply_progress = self.reply().and_then(|reply| self.run.on_its_way(reply.id));
         self.phase = match self.phase {
-            _ if has_stepped && is_charged_twice(&*self.run) => Phase::ChargedTwice,
+            _ if has_stepped && is_charged_twice(&self.run) => Phase::ChargedTwice,
             Phase::Paying if reply_progress >= Some(HALF_WAY) => Phase::ReplyPaused,
             _ if self.time_left == Micros::ZERO => Phase::NotChargedTwice,
             _ => return has_stepped,
@@ -275,7 +275,7 @@ impl Hero {
         // A lost reply stays to the end, since it is the cause of what follows.
         let mut staging = self.run.staging(AFTERMATH, None, lang);
         pare_down(&mut staging);
-        if is_charged_twice(&*self.run) {
+        if is_charged_twice(&self.run) {
             keep_only_lost(&mut staging);
         }
         if *self.staging == staging {
@@ -374,7 +374,7 @@ async fn fetch_next_challenge() {
 }
 
 /// A run of the first challenge in which the client has just sent a payment.
-fn payment(opening: &Opening) -> Box<dyn Session> {
+fn payment(opening: &Opening) -> Box<Session> {
     let open = || {
         let mut run = setup::open(opening, setup::FIRST_TASK, &[setup::FIRST_SETTINGS])?;
         run.set_questions(false);
@@ -424,7 +424,7 @@ fn keep_only_lost(staging: &mut Staging) {
     staging.scene.messages.retain(|message| message.lost.is_some());
 }
 
-fn is_charged_twice(run: &dyn Session) -> bool {
+fn is_charged_twice(run: &Session) -> bool {
     let mut properties = run.properties().into_iter();
     properties.any(|it| it.id == PROPERTY && matches!(it.verdict, Verdict::Violated(..)))
 }

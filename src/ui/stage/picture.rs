@@ -60,7 +60,7 @@ const LINE_HEIGHT: f64 = 0.03;
 const WIDTH_MIN: f64 = 560.0;
 
 /// The caption for a picture of a run: the lesson, the seed, the moment and the broken variant, if any.
-pub fn caption(run: &dyn Session, lang: Lang) -> String {
+pub fn caption(run: &Session, lang: Lang) -> String {
     let strings = Strings::of(lang);
     let title = run.about().title.get(lang);
     let seed = format!("{} {}", strings.more().seed.to_lowercase(), run.seed());
@@ -98,7 +98,7 @@ pub fn buttons(lang: Lang, picture: Picture, caption: &Callback<(), String>) -> 
 }
 
 /// The buttons for every picture that the page can be saved as just now.
-pub fn pictures(lang: Lang, run: &dyn Session) -> Html {
+pub fn pictures(lang: Lang, run: &Session) -> Html {
     let strings = DiagramStrings::of(lang);
     let caption = caption(run, lang);
     let caption = Callback::from(move |()| caption.clone());

@@ -41,7 +41,7 @@ pub fn explored_within(id: &str, settings: &[(&str, &str)], budgets: Budgets, bo
 }
 
 /// A property and its verdict at the current step of a run.
-pub fn view(session: &dyn Session, property: &str) -> PropertyView {
+pub fn view(session: &Session, property: &str) -> PropertyView {
     let views = session.properties().into_iter();
     let mut views = views.filter(|view| view.id == property);
     views.next().expect("the lesson claims it")

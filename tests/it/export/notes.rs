@@ -64,7 +64,7 @@ fn every_note_of_the_stored_runs_keeps_its_name_and_its_fields() {
 #[test]
 fn they_are_in_the_export_in_any_language() {
     for lang in Lang::ALL {
-        let rows: Vec<Value> = serde_json::from_str(&export(&*super::run(), Format::Json, lang)).unwrap();
+        let rows: Vec<Value> = serde_json::from_str(&export(&super::run(), Format::Json, lang)).unwrap();
         let first = |name: &str| rows.iter().find(|row| row["note"] == name).expect(name);
         let leader = &first("became-leader")["node"];
         assert_eq!(first("vote-granted")["values"], json!({ "term": 1, "to": leader }));

@@ -11,11 +11,11 @@ use netsplit::session::{EventKind, LinearVerdict, Outcome, Params, Session};
 
 const LIMIT: u64 = 5_000_000;
 
-pub fn for_each_run(check: impl FnMut(&Entry, &dyn Session, &str)) {
+pub fn for_each_run(check: impl FnMut(&Entry, &Session, &str)) {
     for_chosen_runs(|all| all, check);
 }
 
-fn for_chosen_runs(choose: fn(Vec<&str>) -> Vec<&str>, mut check: impl FnMut(&Entry, &dyn Session, &str)) {
+fn for_chosen_runs(choose: fn(Vec<&str>) -> Vec<&str>, mut check: impl FnMut(&Entry, &Session, &str)) {
     for entry in lessons::all() {
         let id = entry.about.id;
         let runs = std::fs::read_to_string(crate::common::record_path(id, "runs.txt"));
@@ -23,7 +23,7 @@ fn for_chosen_runs(choose: fn(Vec<&str>) -> Vec<&str>, mut check: impl FnMut(&En
         for line in choose(runs.lines().collect()) {
             let (name, link) = line.split_once(' ').expect("a name and a link");
             let run = (entry.open_link)(link).expect("a stored run opens");
-            check(entry, &*run, &format!("{id} {name}"));
+            check(entry, &run, &format!("{id} {name}"));
         }
     }
 }
@@ -41,7 +41,7 @@ fn lin(history: &str, model: LinModel, initial: Option<&str>) -> Result<bool, Re
 }
 
 /// The verdict of `netsplit lin` on a run's export, with the options that `docs/reference/exports.md` gives.
-fn read_back(run: &dyn Session) -> Result<bool, Refusal> {
+fn read_back(run: &Session) -> Result<bool, Refusal> {
     let history = export(run, Format::Edn, Lang::En);
     if let Some((count, opening)) = run.accounts() {
         let balances: String = (1..=count).map(|it| format!("{it} {opening} ")).collect();
@@ -54,7 +54,7 @@ fn read_back(run: &dyn Session) -> Result<bool, Refusal> {
 }
 
 /// The verdict of `netsplit run --history`, if it gives one.
-fn own_verdict(entry: &Entry, run: &dyn Session) -> Option<bool> {
+fn own_verdict(entry: &Entry, run: &Session) -> Option<bool> {
     let link = run.link().expect("the run is short");
     let verdict = (entry.linearity)(&link, LIMIT, Lang::En).ok()?.verdict;
     Some(matches!(verdict, LinearVerdict::Yes(_)))
@@ -104,23 +104,23 @@ fn banks_and_comparisons_keep_their_verdicts_under_load() {
         let entry = lessons::find(id).expect("the lesson is there");
         for params in entry.algorithms() {
             let mut run = open(entry, params);
-            let script = parse(script, &NamesOf(&*run)).expect("the script can be read");
-            play(&mut *run, &script).expect("the script can be played");
-            let run_verdict = own_verdict(entry, &*run).expect("clients made calls");
-            assert_eq!(read_back(&*run), Ok(run_verdict), "{:?}", run.params());
+            let script = parse(script, &NamesOf(&run)).expect("the script can be read");
+            play(&mut run, &script).expect("the script can be played");
+            let run_verdict = own_verdict(entry, &run).expect("clients made calls");
+            assert_eq!(read_back(&run), Ok(run_verdict), "{:?}", run.params());
             verdicts.push(run_verdict);
             if id == "raft" {
-                let history = export(&*run, Format::Edn, Lang::En);
+                let history = export(&run, Format::Edn, Lang::En);
                 let impossible = history.replace("[2 3]", "[1 3]");
                 assert_eq!(lin(&impossible, LinModel::Kv, None), Ok(false), "{history}");
-                assert!(history_of_key(&*run, "x").contains(":fail, :f :cas, :value [2 3]"));
+                assert!(history_of_key(&run, "x").contains(":fail, :f :cas, :value [2 3]"));
             }
         }
     }
     assert!(verdicts.contains(&true) && verdicts.contains(&false));
 }
 
-fn open(entry: &Entry, params: Params) -> Box<dyn Session> {
+fn open(entry: &Entry, params: Params) -> Box<Session> {
     (entry.open)(params, 1).expect("the parameters are the lesson's own")
 }
 

@@ -44,7 +44,7 @@ fn one_key_is_exported_as_a_single_register() {
 #[test]
 fn overlapping_calls_of_a_client_have_processes_of_their_own() {
     let script = "100ms request C1 pay 5\n101ms request C1 pay 5\n3s request C1 pay 5\n5s end";
-    let history = export(&*played("retry", script), Format::Edn, Lang::En);
+    let history = export(&played("retry", script), Format::Edn, Lang::En);
     let calls = history.lines().filter(|line| line.contains(":invoke"));
     let processes: Vec<_> = calls.map(|line| line[1..].split(',').next()).collect();
     assert_ne!(processes[0], processes[1], "{history}");
@@ -55,10 +55,10 @@ fn overlapping_calls_of_a_client_have_processes_of_their_own() {
 fn labels_lose_only_what_the_diagram_shows() {
     let script = "1s partition S1,S2 | S3,S4,S5\n1s request C1 put x 1\n2s end";
     let run = played("raft", script);
-    let english = export(&*run, Format::Mermaid, Lang::En);
+    let english = export(&run, Format::Mermaid, Lang::En);
     assert!(english.contains(": partition: S1 S2 | S3 S4 S5\n"));
     assert!(english.contains("Note over C1: C1 asks: write x = 1\n"));
-    let chinese = export(&*run, Format::Mermaid, Lang::Zh);
+    let chinese = export(&run, Format::Mermaid, Lang::Zh);
     assert!(!chinese.contains("发送：") && !chinese.contains("S5: S5："));
 }
 
@@ -102,7 +102,7 @@ fn an_empty_export_comes_with_a_line_that_fills_it() {
 #[test]
 fn spans_have_kinds_and_their_services_have_names() {
     let check = |lesson, script, lang, expect: &str| {
-        let file = export(&*played(lesson, script), Format::Otlp, lang);
+        let file = export(&played(lesson, script), Format::Otlp, lang);
         let file: Value = serde_json::from_str(&file).expect("JSON");
         let service_and_kind = |it: &Value| {
             let service = it["resource"]["attributes"][0]["value"]["stringValue"].as_str();

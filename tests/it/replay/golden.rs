@@ -28,7 +28,7 @@ fn file_name(case: &Case) -> String {
 }
 
 /// The file of a run that has been played to its end.
-fn golden_text(case: &Case, session: &dyn Session) -> String {
+fn golden_text(case: &Case, session: &Session) -> String {
     let mut trace = String::new();
     let printed = session.print_trace(&mut trace, Lang::En);
     printed.expect("a string takes what is printed");
@@ -61,7 +61,7 @@ fn difference(recorded: &str, current: &str) -> Option<String> {
 }
 
 /// Where a run first differs from its golden file, for the message about a changed digest.
-pub fn first_difference(case: &Case, session: &dyn Session) -> String {
+pub fn first_difference(case: &Case, session: &Session) -> String {
     let name = file_name(case);
     let recorded = fs::read_to_string(folder().join(&name)).unwrap_or_default();
     match difference(&recorded, &golden_text(case, session)) {
@@ -76,7 +76,7 @@ fn what_is_kept_of_each_run_is_what_happens() {
     let mut size = 0;
     for case in SUITE {
         let (name, session) = (file_name(case), super::run(case));
-        let current = golden_text(case, &*session);
+        let current = golden_text(case, &session);
         size += current.len();
         if std::env::var_os("NETSPLIT_WRITE").is_some() {
             fs::create_dir_all(folder()).expect("the folder can be made");
@@ -140,9 +140,9 @@ fn one_changed_record_is_reported_with_its_line() {
 fn a_digest_that_moved_says_where() {
     let case = &SUITE[0];
     let other = Case { seed: case.seed + 1, ..*case };
-    let message = first_difference(case, &*super::run(&other));
+    let message = first_difference(case, &super::run(&other));
     assert!(message.contains("traces/raft-three-servers-no-faults.txt, line "), "{message}");
     assert!(message.contains("    is:  #"), "{message}");
-    let same = first_difference(case, &*super::run(case));
+    let same = first_difference(case, &super::run(case));
     assert_eq!(same, "  in something that words do not tell\n");
 }

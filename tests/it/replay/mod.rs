@@ -14,13 +14,13 @@ mod golden;
 
 mod suite;
 
-fn run(case: &Case) -> Box<dyn Session> {
+fn run(case: &Case) -> Box<Session> {
     let entry = lessons::find(case.lesson).expect("a recorded lesson is still there");
     let params =
         Params::defaults(entry.params).with_each(entry.params, case.params).expect("recorded parameters are allowed");
     let mut session = (entry.open)(params, case.seed).expect("recorded parameters are allowed");
-    let script = parse(case.script, &NamesOf(&*session)).expect("a recorded script is sound");
-    play(&mut *session, &script).expect("a recorded script plays");
+    let script = parse(case.script, &NamesOf(&session)).expect("a recorded script is sound");
+    play(&mut session, &script).expect("a recorded script plays");
     session
 }
 
@@ -36,7 +36,7 @@ fn recorded_runs_have_their_digests() {
             wrong += &format!("{}: {digest}, recorded as {}\n", case.name, case.digest);
             #[cfg(not(target_arch = "wasm32"))]
             {
-                wrong += &golden::first_difference(case, &*session);
+                wrong += &golden::first_difference(case, &session);
             }
         }
     }

@@ -10,7 +10,7 @@ use kit::entry::Entry;
 use kit::session::playground::PLAYGROUND_SEED;
 use kit::session::script::Script;
 use kit::session::words::link_value;
-use kit::session::{EDITION, Origin, Params, Playable, Session, StatedTask, asked_rule, lesson_of, script_of};
+use kit::session::{EDITION, Origin, Params, Session, StatedTask, asked_rule, lesson_of, script_of};
 use serde::{Deserialize, Serialize};
 use std::sync::OnceLock;
 use xxhash_rust::xxh64::xxh64;
@@ -151,7 +151,7 @@ impl Checker {
             checked.task = Some(full_id(task));
             checked.has_few_answers = has_few_answers(&task.id);
             if let Some(step) = task.solved {
-                let (print, is_sites) = self.origin(&*run, &task.id, step);
+                let (print, is_sites) = self.origin(&run, &task.id, step);
                 checked.print = print;
                 checked.is_sites = is_sites && !checked.has_few_answers;
             }
@@ -164,7 +164,7 @@ impl Checker {
     }
 
     /// The hash of a run up to the step that solves a task, and whether it is one of the site's.
-    fn origin(&self, run: &dyn Session, task: &str, step: u32) -> (Option<u64>, bool) {
+    fn origin(&self, run: &Session, task: &str, step: u32) -> (Option<u64>, bool) {
         let (lesson, own_acts) = (run.about().id, acts(&run.script(), step));
         let is_stored = self.stored.iter().any(|stored| {
             // A link of an earlier release lacks the later parameters, and has an earlier edition.

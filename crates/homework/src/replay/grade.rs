@@ -6,7 +6,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, digest_hex};
 use kit::entry::Entry;
 use kit::session::words::{Limit, NamesOf, describe, hint, link_value, link_words};
-use kit::session::{Playable, Session, TaskView, asked_rule, lesson_of};
+use kit::session::{Session, TaskView, asked_rule, lesson_of};
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
@@ -63,7 +63,7 @@ impl Grade {
 }
 
 /// The grade, and the run at its end if it could be played. `find` gives a lesson by its name.
-pub fn examined(row: &Row, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> (Grade, Option<Box<dyn Session>>) {
+pub fn examined(row: &Row, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> (Grade, Option<Box<Session>>) {
     let [name, task, link] = &row.cells;
     let session = if row.is_damaged {
         Err(say!(
@@ -88,7 +88,7 @@ pub fn examined(row: &Row, find: fn(&str) -> Option<&'static Entry>, lang: Lang)
 }
 
 /// The reason for a failing grade, preceded by the limit that stopped the run, if any.
-fn with_limit(why: String, session: &dyn Session, lang: Lang) -> String {
+fn with_limit(why: String, session: &Session, lang: Lang) -> String {
     let Some(limit) = Limit::of(&session.status()) else {
         return why;
     };
@@ -97,7 +97,7 @@ fn with_limit(why: String, session: &dyn Session, lang: Lang) -> String {
 }
 
 /// The run of a link, of whichever lesson it is.
-fn open_run(link: &str, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> Result<Box<dyn Session>, String> {
+fn open_run(link: &str, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> Result<Box<Session>, String> {
     if link.contains("?show=") && !link.contains("run=") {
         return Err(say!(
             lang,
@@ -122,7 +122,7 @@ fn open_run(link: &str, find: fn(&str) -> Option<&'static Entry>, lang: Lang) ->
 
 /// Collects the run's details and plays it to its last known step: a student who rewound before sharing still gets
 /// credit for tasks solved after that point.
-pub(crate) fn play(session: &mut dyn Session) -> Graded {
+pub(crate) fn play(session: &mut Session) -> Graded {
     let digest = digest_hex(session.digest());
     session.seek(session.status().steps_known);
     let mut faults = BTreeMap::<String, u32>::new();
@@ -140,7 +140,7 @@ pub(crate) fn play(session: &mut dyn Session) -> Graded {
 }
 
 /// The step in which the run solves the task, or why it does not.
-fn verdict(session: &dyn Session, task: &str, lang: Lang) -> Result<u32, String> {
+fn verdict(session: &Session, task: &str, lang: Lang) -> Result<u32, String> {
     let lesson = session.about().id;
     let id = match task.split_once('/') {
         Some((of, _)) if of != lesson => {
@@ -184,7 +184,7 @@ fn verdict(session: &dyn Session, task: &str, lang: Lang) -> Result<u32, String>
 }
 
 /// Describes each parameter in which the run differs from what the task requires.
-fn param_mismatches(session: &dyn Session, view: &TaskView, lang: Lang) -> String {
+fn param_mismatches(session: &Session, view: &TaskView, lang: Lang) -> String {
     let specs = session.param_specs();
     let others = view.params.iter().filter_map(|(key, value)| {
         let spec = specs.iter().find(|spec| spec.key == *key)?;

@@ -20,14 +20,14 @@ const WRITES: u64 = 12;
 const FOR_EVER: u16 = 0;
 
 /// Runs a lesson to its snapshot time; `None` if it cannot be opened with its defaults.
-pub fn first_run(entry: &Opening) -> Option<Box<dyn Session>> {
+pub fn first_run(entry: &Opening) -> Option<Box<Session>> {
     let (mut run, _) = run_to_first_request(entry, entry.first_params(), SEED)?;
     run.advance(entry.snapshot_at.1, STEPS_MAX);
     Some(run)
 }
 
 /// Starts a run and sends its first request. Returns the run and that request.
-fn run_to_first_request(entry: &Opening, params: Params, seed: u64) -> Option<(Box<dyn Session>, Option<Payload>)> {
+fn run_to_first_request(entry: &Opening, params: Params, seed: u64) -> Option<(Box<Session>, Option<Payload>)> {
     let mut run = (entry.open)(params, seed).ok()?;
     run.set_questions(false);
     run.advance(entry.snapshot_at.0, STEPS_MAX);
@@ -40,7 +40,7 @@ fn run_to_first_request(entry: &Opening, params: Params, seed: u64) -> Option<(B
 }
 
 /// The autoplay run. It starts at the snapshot, or at the first request if it is being shown `again`.
-pub fn living_run(entry: &Opening, params: Params, seed: u64, again: bool) -> Option<Box<dyn Session>> {
+pub fn living_run(entry: &Opening, params: Params, seed: u64, again: bool) -> Option<Box<Session>> {
     let (mut run, first) = run_to_first_request(entry, params, seed)?;
     if !again {
         run.advance(entry.snapshot_at.1, STEPS_MAX);
@@ -52,7 +52,7 @@ pub fn living_run(entry: &Opening, params: Params, seed: u64, again: bool) -> Op
     let Some(choice) = requests.find(|choice| !servers.contains(&choice.node)) else {
         return Some(run);
     };
-    let writes = first.and_then(|first| next_writes(&*run, &first, &choice.request));
+    let writes = first.and_then(|first| next_writes(&run, &first, &choice.request));
     let requests = writes.unwrap_or_else(|| vec![choice.request]);
     // A schedule first fires after one period. Giving the nth request a period of n intervals therefore sends them in
     // order. The first half are sent once. The second half repeat for ever, and roughly take turns.
@@ -74,7 +74,7 @@ pub fn living_run(entry: &Opening, params: Params, seed: u64, again: bool) -> Op
 
 /// Continues the sequence of two writes: "put x 1" and "put x 3" give the values 3, 5, 7 and so on. `None` unless both
 /// requests are writes. Repeating one value would look like a duplication bug.
-fn next_writes(run: &dyn Session, first: &Payload, offered: &Payload) -> Option<Vec<Payload>> {
+fn next_writes(run: &Session, first: &Payload, offered: &Payload) -> Option<Vec<Payload>> {
     let parse_write = |request| {
         let words = run.request_words(request)?;
         let (put, value) = words.rsplit_once(' ').filter(|_| words.starts_with("put "))?;

@@ -15,8 +15,7 @@ pub use glimpse::{first_run, living_run};
 use crate::session::experiment::Experiment;
 use crate::session::{
     About, Breakage, Choice, ExploreAsk, ExploreOutcome, HuntAsk, HuntProgress, HuntReport, Linearity, LinkError,
-    Param, ParamError, Params, PropertyView, Run, Session, Taught, Track, Unjudged, VARIANT, explore_link, hunt,
-    linearity,
+    Param, ParamError, Params, PropertyView, Session, Taught, Track, Unjudged, VARIANT, explore_link, hunt, linearity,
 };
 #[cfg(not(target_arch = "wasm32"))]
 use crate::session::{FuzzOutcome, Minimised, StoredRun, Task, explore_on, fuzz, fuzz_disks, minimise};
@@ -46,11 +45,11 @@ pub struct Opening {
     /// Whether a parameter's value applies, given the other parameters: see [`Lesson::offers`].
     pub offers: fn(&Params, &str, i64) -> bool,
     /// Starts a run with these parameters (checked) and this seed: at time zero, nodes started.
-    pub open: fn(Params, u64) -> Result<Box<dyn Session>, ParamError>,
+    pub open: fn(Params, u64) -> Result<Box<Session>, ParamError>,
     /// Opens the run of a link (the value of `run=`), at the moment at which it was shared.
-    pub open_link: fn(&str) -> Result<Box<dyn Session>, LinkError>,
+    pub open_link: fn(&str) -> Result<Box<Session>, LinkError>,
     /// Reads a link without running it: [`Session::replay`] does that, step by step.
-    pub load_link: fn(&str) -> Result<Box<dyn Session>, LinkError>,
+    pub load_link: fn(&str) -> Result<Box<Session>, LinkError>,
 }
 
 /// A whole lesson, as seen by the lab, the command line and tests: its entry point, plus the other queries about its
@@ -219,9 +218,9 @@ impl Opening {
             snapshot_at: L::SNAPSHOT_AT,
             tracks: || L::TRACKS,
             offers: |params, key, value| L::offers(params, key, value),
-            open: |params, seed| Ok(Run::<L>::new(params, seed)?.any.started().boxed()),
-            open_link: |link| Ok(Run::<L>::open(link)?.any.boxed()),
-            load_link: |link| Ok(Run::<L>::load(link)?.any.boxed()),
+            open: |params, seed| Ok(Box::new(Session::new::<L>(params, seed)?.started())),
+            open_link: |link| Session::open::<L>(link).map(Box::new),
+            load_link: |link| Session::load::<L>(link).map(Box::new),
         }
     }
 }

@@ -1,14 +1,14 @@
 //! A run as people use it: played, stepped both ways, branched, inspected, shared.
 //!
-//! [`Lesson`] defines a lesson; [`Session`] is the object-safe interface to a run, and all that `ui` and `cli` see.
+//! [`Lesson`] defines a lesson; [`Session`] is a run of any lesson, and all that `ui` and `cli` see.
 //!
 //! | folder | job |
 //! | --- | --- |
 //! | `lesson` | what a lesson declares: its traits, parameters, story, tasks and experiments |
-//! | `api` | [`Session`], and the plain data that it returns |
+//! | `api` | the plain data that a [`Session`] returns |
 //! | `world` | a lesson's world and trace as objects |
 //! | `view` | scenes and space-time diagrams |
-//! | `run` | the implementation of [`Session`]: branches, seeking, queries, links |
+//! | `run` | [`Session`]: branches, seeking, queries, links |
 //! | `search` | failure search, fuzzing, exhaustive search, shrinking, the linearizability verdict |
 //! | [`words`], [`export`] | the script syntax; the formats of other tools |
 //! | `narration` | the account of a run, in sentences |
@@ -37,7 +37,6 @@ mod world;
 
 pub use api::history::{Moment, Operation, Outcome};
 pub use api::limits::{LinkError, STEPS_MAX};
-pub use api::session::Session;
 pub use api::views::{
     Advance, Ahead, Answer, BranchInfo, EventKind, EventRow, FaultSpan, HandlerView, PredictionView, PropertyView,
     SpaceTime, SpaceTimeArrow, Status, StoryView, Tally, TaskView, TimelineMark,
@@ -85,7 +84,6 @@ pub use play::in_flight::{FlightRow, in_flight};
 pub use play::log_reader::{LogReader, LogTable};
 #[doc(hidden)]
 pub use play::node_table::{NodeRow, TableView};
-pub use play::playable::Playable;
 #[doc(hidden)]
 pub use play::reader::{RecordHead, RunReader};
 pub use play::reading_clock::{ReadingClock, Viewing};
@@ -95,14 +93,14 @@ pub use play::side_by_side::SideBySide;
 pub use play::stored::StoredRun;
 pub use play::story_player::{Drive, Driven, Haste, MESSAGE_US_MIN, repairs};
 #[doc(hidden)]
-pub use play::without::{judging_task, repeat_acts};
-pub use run::any_run::BRANCHES_MAX;
+pub use play::without::repeat_acts;
 #[doc(hidden)]
 pub use run::link::Shared;
 pub use run::link::{
     LINK_CHARS_MAX, Origin, fetch_links, has_links, lesson_of, script_of, seal_link, split_link, unseal_link,
 };
-pub use run::typed::{Run, Supplied};
+pub use run::session::{BRANCHES_MAX, Session};
+pub use run::typed::Supplied;
 pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link, explore_on};
 pub use search::failure_search::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};
 pub use search::fuzz::{FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, minimise};

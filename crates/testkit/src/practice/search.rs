@@ -93,7 +93,7 @@ impl Search {
 pub struct Generator {
     search: Search,
     pub opening: Plan,
-    session: Box<dyn Session>,
+    session: Box<Session>,
     pub nodes: Vec<NodeId>,
     servers: Vec<NodeId>,
 }
@@ -115,8 +115,8 @@ impl Generator {
             params = setting.split_once('=').and_then(set).unwrap_or_else(|| panic!("`{setting}` is no valid setting"));
         }
         let mut session = (practice.lesson.open)(params.clone(), 0).expect("the settings fit together");
-        let script = words::parse(search.opening, &NamesOf(&*session)).expect("the opening is a script");
-        words::play(&mut *session, &script).expect("the opening can be played");
+        let script = words::parse(search.opening, &NamesOf(&session)).expect("the opening is a script");
+        words::play(&mut session, &script).expect("the opening can be played");
         let acts = session.script().0.into_iter().map(|it| (it.at, it.input)).collect();
         let nodes = session.nodes();
         Self {
@@ -202,7 +202,7 @@ impl Generator {
     }
 
     fn parse(&self, line: &str) -> Vec<Input> {
-        let script = words::parse(&format!("0ms {line}"), &NamesOf(&*self.session));
+        let script = words::parse(&format!("0ms {line}"), &NamesOf(&self.session));
         let input = |timed: words::TimedAct| match timed.act {
             words::Act::Input(input) => input,
             words::Act::Fire(..) => panic!("`{line}` names a timer: use Act::Fire"),

@@ -56,7 +56,7 @@ fn assert_page_finds(entry: &Entry, begin: BeginHunt, breakage: &Breakage, run: 
     };
     let run = (entry.open_link)(&find.link.expect("it fits into a link"));
     let run = run.expect("the link opens");
-    assert!(is_broken(&*run, &find.property), "{}", breakage.variant);
+    assert!(is_broken(&run, &find.property), "{}", breakage.variant);
 }
 
 pub fn every_variant_is_found(entry: &Tested, begin: BeginHunt) {
@@ -84,7 +84,7 @@ pub fn every_variant_is_found(entry: &Tested, begin: BeginHunt) {
 }
 
 /// Whether the run fails the property. An *eventually* property fails by still being pending.
-fn is_broken(run: &dyn Session, property: &str) -> bool {
+fn is_broken(run: &Session, property: &str) -> bool {
     let views = run.properties();
     let view = views.iter().find(|view| view.id == property);
     view.is_some_and(|view| match view.kind {

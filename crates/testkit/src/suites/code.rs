@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 /// The handlers that run in the solutions of a lesson's tasks, or in a run without acts.
 pub fn handlers(entry: &Entry) -> BTreeSet<&'static str> {
     let mut found = BTreeSet::new();
-    let mut collect_handlers = |session: &mut dyn Session| {
+    let mut collect_handlers = |session: &mut Session| {
         let end = session.status().step;
         for step in 0..=end {
             session.seek(step);
@@ -24,13 +24,13 @@ pub fn handlers(entry: &Entry) -> BTreeSet<&'static str> {
     };
     let mut idle = open(Params::defaults(entry.params));
     idle.advance(engine::sim::Micros::from_s(2), 5_000);
-    collect_handlers(&mut *idle);
+    collect_handlers(&mut idle);
     for task in (entry.task_scripts)() {
         let params = Params::defaults(entry.params).with_each(entry.params, task.params);
         let mut session = open(params.expect("a task's own"));
-        let script = parse(task.solution, &NamesOf(&*session)).expect("it is well formed");
-        play(&mut *session, &script).expect("it plays");
-        collect_handlers(&mut *session);
+        let script = parse(task.solution, &NamesOf(&session)).expect("it is well formed");
+        play(&mut session, &script).expect("it plays");
+        collect_handlers(&mut session);
     }
     found
 }

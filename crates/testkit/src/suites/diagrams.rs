@@ -9,7 +9,7 @@ use kit::scene::Span;
 use kit::session::{Cut, Params, Session, SpaceTime};
 
 /// A run with constant requests, in which a node crashes and restarts.
-fn busy(entry: &Entry, seed: u64) -> Box<dyn Session> {
+fn busy(entry: &Entry, seed: u64) -> Box<Session> {
     let mut session = open(entry, seed);
     for round in 0..12 {
         session.advance(Micros::from_ms(round * 100), 500);
@@ -39,7 +39,7 @@ fn busy_runs(entry: &Entry) -> impl Iterator<Item = (&'static str, SpaceTime)> {
     })
 }
 
-fn open(entry: &Entry, seed: u64) -> Box<dyn Session> {
+fn open(entry: &Entry, seed: u64) -> Box<Session> {
     let mut session = (entry.open)(Params::defaults(entry.params), seed).expect("defaults hold");
     session.set_questions(false);
     session
@@ -82,13 +82,13 @@ pub fn a_cut_that_holds_a_receipt_without_its_sending_is_not(entry: &Tested) {
     }
 }
 
-pub fn spans(session: &dyn Session) -> Vec<Span> {
+pub fn spans(session: &Session) -> Vec<Span> {
     session.spans(Micros::ZERO, Micros::MAX, usize::MAX, Lang::En)
 }
 
 /// A busy run has spans exactly if the page offers their diagram.
 pub fn only_lessons_that_read_spans_have_them(entry: &Tested) {
     let session = busy(entry, 1);
-    let has_spans = !spans(&*session).is_empty();
+    let has_spans = !spans(&session).is_empty();
     assert_eq!(has_spans, session.has_spans(), "{}", entry.about.id);
 }

@@ -9,7 +9,7 @@ use kit::session::{Params, Session};
 use std::panic::catch_unwind;
 
 /// Reads a run as the page does.
-fn look_at(run: &dyn Session) {
+fn look_at(run: &Session) {
     let now = run.status().now;
     run.scene(Micros::ZERO, Lang::En);
     run.views(Lang::En);
@@ -62,7 +62,7 @@ fn mistreat(entry: &Entry, params: &Params, seed: u64) {
         run.advance(before.now + wait, STEPS_MAX);
         assert_eq!(run.status().now, before.now + wait, "the run hangs");
         if round.is_multiple_of(LOOK_EVERY) {
-            look_at(&*run);
+            look_at(&run);
         }
     }
     assert_eq!(has_struck_a_disk, entry.has_disks);

@@ -17,7 +17,7 @@ pub(super) const SEEDS: [u64; 3] = [5, 2, 1];
 
 use super::story::tracks;
 
-pub fn open(entry: &Entry, params: &Params, seed: u64) -> Box<dyn Session> {
+pub fn open(entry: &Entry, params: &Params, seed: u64) -> Box<Session> {
     (entry.open)(params.clone(), seed).expect("a track can be opened")
 }
 
@@ -46,7 +46,7 @@ impl Pressed {
 }
 
 /// Presses *Continue*, and passes over the questions on the way.
-pub fn press(run: &mut dyn Session) -> Option<Pressed> {
+pub fn press(run: &mut Session) -> Option<Pressed> {
     let mut drive = Drive::begin_unwatched(run)?;
     let story = run.story();
     let next = story.iter().rposition(|step| step.reached.is_some()).map_or(0, |last| last + 1);
@@ -65,17 +65,17 @@ pub fn press(run: &mut dyn Session) -> Option<Pressed> {
 }
 
 /// Calls `check` with a new run for each story and seed.
-pub fn every(entry: &Entry, mut check: impl FnMut(&Entry, &mut dyn Session)) {
+pub fn every(entry: &Entry, mut check: impl FnMut(&Entry, &mut Session)) {
     for params in tracks(entry) {
         for seed in share(SEEDS.into()) {
-            check(entry, &mut *open(entry, &params, seed));
+            check(entry, &mut open(entry, &params, seed));
         }
     }
 }
 
 /// Presses *Continue* to the end of the story, and calls `visit` before the first press and after each. Every press
 /// must arrive in time, and its messages must be slow enough to follow. Returns how many presses did not skim.
-pub(super) fn walk(id: &str, run: &mut dyn Session, mut visit: impl FnMut(&dyn Session)) -> usize {
+pub(super) fn walk(id: &str, run: &mut Session, mut visit: impl FnMut(&Session)) -> usize {
     let (mut presses, mut unskimmed) = (0, 0);
     visit(run);
     while let Some(pressed) = press(run) {
@@ -100,7 +100,7 @@ pub(super) fn walk(id: &str, run: &mut dyn Session, mut visit: impl FnMut(&dyn S
 }
 
 /// The messages that went by too quickly to be followed while a press of *Continue* went on, in words.
-pub fn hurried(run: &dyn Session, pressed: &Pressed) -> Vec<String> {
+pub fn hurried(run: &Session, pressed: &Pressed) -> Vec<String> {
     let (Some(from), Some(until)) = (pressed.times.first(), pressed.times.last()) else {
         return Vec::new();
     };

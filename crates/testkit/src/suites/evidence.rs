@@ -3,12 +3,12 @@
 
 use engine::checks::Verdict;
 use engine::i18n::Lang;
-use kit::session::{AccountLine, EventKind, EventRow, Playable, Rank, Session};
+use kit::session::{AccountLine, EventKind, EventRow, Rank, Session};
 use std::collections::BTreeSet;
 
 /// The rows of a run from its first act on.
 pub(super) struct Evidence<'a> {
-    run: &'a dyn Session,
+    run: &'a Session,
     rows: Vec<EventRow>,
 }
 
@@ -22,7 +22,7 @@ fn has_word(words: &str, word: &str) -> bool {
 }
 
 impl<'a> Evidence<'a> {
-    pub fn since(run: &'a dyn Session, step: u32) -> Self {
+    pub fn since(run: &'a Session, step: u32) -> Self {
         let mut rows = run.events(None, usize::MAX, None, &[], Lang::En);
         rows.retain(|row| row.step >= step);
         rows.sort_by_key(|row| row.id);

@@ -52,7 +52,7 @@ pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: 
 }
 
 /// Each message that is not periodic is in one row of the list, which has its look, its words and its two ends.
-pub(super) fn assert_flights_are_listed(run: &dyn Session, staging: &Staging) {
+pub(super) fn assert_flights_are_listed(run: &Session, staging: &Staging) {
     let (rows, scene) = (in_flight(run, Lang::En), &staging.scene);
     let id_of = |name: &str| scene.nodes.iter().find(|node| node.name == name).expect("a row names nodes").id;
     // `names` lists nodes, ranges and counts, as in "S1 S3–S5 C1×2".

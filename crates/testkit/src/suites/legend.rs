@@ -57,13 +57,13 @@ fn kinds<'a>(legend: &'a [Vec<&'static str>], glyph: &Glyph) -> Vec<&'a Vec<&'st
 }
 
 /// Calls `visit` after each step of a stored run, for as long as it gives true; returns its last answer.
-fn each_step(entry: &Tested, line: &str, mut visit: impl FnMut(&dyn Session) -> bool) -> bool {
+fn each_step(entry: &Tested, line: &str, mut visit: impl FnMut(&Session) -> bool) -> bool {
     let (_, link) = line.split_once(' ').expect("a name and a link");
     let mut run = (entry.open_link)(link).expect("a stored run opens");
     run.set_questions(false);
     run.seek(0);
     for _ in 0..STEPS {
-        if !visit(&*run) {
+        if !visit(&run) {
             return false;
         }
         if !run.step() {
@@ -128,7 +128,7 @@ pub fn what_words_name_is_on_the_stage_in_both_languages(entry: &Tested) {
 }
 
 /// Whether the stage shows an element of the kind `on_stage`. For a role, `forms` lists its spellings, with commas.
-fn is_on_stage(entry: &Tested, run: &dyn Session, scene: &Scene, on_stage: &str, forms: &str) -> bool {
+fn is_on_stage(entry: &Tested, run: &Session, scene: &Scene, on_stage: &str, forms: &str) -> bool {
     let servers = run.nodes().iter().filter(|(.., server)| *server).count();
     let mut nodes = scene.nodes.iter().map(|node| &node.glance);
     match on_stage {

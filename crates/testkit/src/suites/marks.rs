@@ -14,7 +14,7 @@ use crate::Tested;
 use crate::seeds::sample;
 use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeFault, Random};
-use kit::session::{Playable, Session};
+use kit::session::Session;
 
 /// The variations of each script that a full test run plays. `NETSPLIT_SWEEP` plays all recorded ones.
 const VARIATIONS: u64 = 3;
@@ -35,15 +35,14 @@ pub fn tasks_are_solved_at_their_recorded_steps(entry: &Tested) {
         match words[..] {
             ["run", link, ref tasks @ ..] => {
                 for (task, step) in tasks.iter().map(|it| it.split_once('=').expect("a task has its step")) {
-                    assert_eq!(solved_at(&*run, task), step, "{task} in {link}");
+                    assert_eq!(solved_at(&run, task), step, "{task} in {link}");
                 }
             }
             ["varied", _, task, ref steps @ ..] => {
                 for (seed, step) in (0..sample(VARIATIONS)).zip(steps) {
                     let mut was_lost = false;
-                    let varied =
-                        varied(entry, &*run, seed, &mut |run| was_lost = check_conditions(run, task, was_lost));
-                    assert_eq!(solved_at(&*varied, task), *step, "{task} in {:?}", varied.link());
+                    let varied = varied(entry, &run, seed, &mut |run| was_lost = check_conditions(run, task, was_lost));
+                    assert_eq!(solved_at(&varied, task), *step, "{task} in {:?}", varied.link());
                 }
             }
             _ => panic!("solved.txt: {row}"),
@@ -60,7 +59,7 @@ fn append_missing_rows(entry: &Tested) {
         if !has_row(text, "run", link) {
             let run = (entry.open_link)(link).unwrap();
             let tasks = run.tasks().into_iter().filter(|task| task.fits);
-            let steps = String::from_iter(tasks.map(|task| format!(" {}={}", task.id, solved_at(&*run, task.id))));
+            let steps = String::from_iter(tasks.map(|task| format!(" {}={}", task.id, solved_at(&run, task.id))));
             *text += &format!("run {link}{steps}\n");
         }
     };
@@ -70,7 +69,7 @@ fn append_missing_rows(entry: &Tested) {
             add_run(&mut text, &link);
             if !has_row(&text, "varied", &link) {
                 let run = (entry.open_link)(&link).unwrap();
-                let step = |seed| solved_at(&*varied(entry, &*run, seed, &mut |_| ()), task.id);
+                let step = |seed| solved_at(&varied(entry, &run, seed, &mut |_| ()), task.id);
                 let steps = Vec::from_iter((0..VARIATIONS_RECORDED).map(step));
                 text += &format!("varied {link} {} {}\n", task.id, steps.join(" "));
             }
@@ -82,7 +81,7 @@ fn append_missing_rows(entry: &Tested) {
     std::fs::write(path, text).unwrap();
 }
 
-fn solved_at(run: &dyn Session, id: &str) -> String {
+fn solved_at(run: &Session, id: &str) -> String {
     let task = run.tasks().into_iter().find(|task| task.id == id && task.fits);
     let task = task.unwrap_or_else(|| panic!("the run no longer counts for {id}"));
     task.solved.map_or_else(|| "-".to_owned(), |step| step.to_string())
@@ -90,7 +89,7 @@ fn solved_at(run: &dyn Session, id: &str) -> String {
 
 /// Asserts that a task has an unmet condition exactly while it is unsolved, and that once it is lost (no longer
 /// solvable) it stays lost. Returns whether it is lost.
-fn check_conditions(run: &dyn Session, task: &str, was_lost: bool) -> bool {
+fn check_conditions(run: &Session, task: &str, was_lost: bool) -> bool {
     let lines = run.conditions(task, Lang::En);
     let is_lost = lines.iter().any(|line| line.is_lost);
     let is_open = lines.iter().any(|line| !line.is_met);
@@ -101,7 +100,7 @@ fn check_conditions(run: &dyn Session, task: &str, was_lost: bool) -> bool {
 
 /// The run with one to three changes to its acts, and half as long again. `solved.txt` depends on these draws.
 /// `visit` sees it before and after each act, and at its end.
-fn varied(entry: &Tested, original: &dyn Session, seed: u64, visit: &mut dyn FnMut(&dyn Session)) -> Box<dyn Session> {
+fn varied(entry: &Tested, original: &Session, seed: u64, visit: &mut dyn FnMut(&Session)) -> Box<Session> {
     let (mut random, end) = (Random::stream(seed, original.digest()), original.status());
     let mut acts: Vec<(Micros, Input)> = original.script().0.into_iter().map(|act| (act.at, act.input)).collect();
     for _ in 0..=random.below(3) {
@@ -112,21 +111,21 @@ fn varied(entry: &Tested, original: &dyn Session, seed: u64, visit: &mut dyn FnM
     let mut run = (entry.open)(original.params().clone(), original.seed() + seed % 3).expect("its link has opened");
     run.set_questions(false);
     run.set_violation_stops(false);
-    let steps_left = |run: &dyn Session| (2 * end.step + STEPS_EXTRA).saturating_sub(run.status().step);
+    let steps_left = |run: &Session| (2 * end.step + STEPS_EXTRA).saturating_sub(run.status().step);
     for (at, input) in acts {
-        run.advance(at, steps_left(&*run));
-        visit(&*run);
+        run.advance(at, steps_left(&run));
+        visit(&run);
         // A change may have made it impossible.
         let _ = run.inject(input);
-        visit(&*run);
+        visit(&run);
     }
-    run.advance(end.now + Micros(end.now.0 / 2), steps_left(&*run));
-    visit(&*run);
+    run.advance(end.now + Micros(end.now.0 / 2), steps_left(&run));
+    visit(&run);
     run
 }
 
 /// Leaves an act out, moves or repeats one, or adds a fault, which is mostly cured later.
-fn change(acts: &mut Vec<(Micros, Input)>, original: &dyn Session, random: &mut Random) {
+fn change(acts: &mut Vec<(Micros, Input)>, original: &Session, random: &mut Random) {
     let (nodes, end) = (original.nodes(), original.status().now);
     let index = random.below(acts.len().max(1) as u64) as usize;
     let [one, other] = [(); 2].map(|()| nodes[random.below(nodes.len() as u64) as usize].0);

@@ -86,7 +86,7 @@ fn table_flaws(table: &TableView) -> Vec<String> {
 }
 
 /// Describes each path that a message has taken since the time `since`, and that leads through another node.
-fn crossings(run: &dyn Session, staging: &Staging, layout: &Layout, since: Micros) -> Vec<String> {
+fn crossings(run: &Session, staging: &Staging, layout: &Layout, since: Micros) -> Vec<String> {
     let name = |id: NodeId| &staging.scene.nodes[id.index()].name;
     let arrows = run.space_time(since, run.status().now, usize::MAX).arrows;
     let paths = BTreeSet::from_iter(arrows.iter().map(|arrow| (arrow.from, arrow.to)));
@@ -100,7 +100,7 @@ fn crossings(run: &dyn Session, staging: &Staging, layout: &Layout, since: Micro
 /// The text of the cards is checked in `stage.rs`, on every screen.
 fn story_flaws(entry: &Tested, params: &Params) -> Vec<String> {
     let (mut flaws, mut last_card_at) = (Vec::new(), Micros::ZERO);
-    walk(entry.about.id, &mut *open(entry, params, SEED), |run| {
+    walk(entry.about.id, &mut open(entry, params, SEED), |run| {
         let story = run.story();
         let Some(card) = story.iter().rposition(|step| step.reached.is_some()) else { return };
         let (staging, mut layout) = (staging(entry, run, Some(card), Lang::En), Layout::default());
@@ -117,23 +117,23 @@ fn task_flaws(entry: &Tested, task: &TaskScripts, shots: &mut String) -> Vec<Str
     let params = Params::defaults(entry.params).with_each(entry.params, task.params).expect("they are the lesson's");
     let mut run = open(entry, &params, SEED);
     run.set_questions(false);
-    let script = parse(task.solution, &NamesOf(&*run)).expect("the solution is well formed");
-    play(&mut *run, &script).expect("the solution can be played");
+    let script = parse(task.solution, &NamesOf(&run)).expect("the solution is well formed");
+    play(&mut run, &script).expect("the solution can be played");
     let solved_at = run.tasks().iter().find(|view| view.id == task.id).and_then(|view| view.solved);
     run.seek(solved_at.expect("the solution solves the task"));
     let mut flaws = Vec::new();
     for lang in Lang::ALL {
         let mut staging = Staging { has_list: true, ..run.staging(Micros::ZERO, None, lang) };
-        let (table, mut layout) = (TableView::read(&*run, &mut staging, lang), Layout::default());
+        let (table, mut layout) = (TableView::read(&run, &mut staging, lang), Layout::default());
         layout.update(&staging, if table.is_some() { DISCS_STAGE } else { TASK_STAGE });
-        let marks = Marks { remedies: remedies(&*run, &staging, lang), ..Marks::default() };
+        let marks = Marks { remedies: remedies(&run, &staging, lang), ..Marks::default() };
         let showing = Showing { now: run.status().now, resting: true, lang, name_of: &|_| None };
         let (board, _) = Board::marked(&staging, &marks, &layout, showing);
         *shots += &format!("<figure data-task=\"{}\">{}</figure>", task.id, board.still(showing.now));
         let found = [
             board.flaws(),
             table.iter().flat_map(table_flaws).collect(),
-            crossings(&*run, &staging, &layout, Micros::ZERO),
+            crossings(&run, &staging, &layout, Micros::ZERO),
         ];
         flaws.extend(found.concat().iter().map(|flaw| format!("task {}: {flaw}", task.id)));
     }

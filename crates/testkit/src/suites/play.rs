@@ -22,7 +22,7 @@ use kit::board::{Board, Layout, Marks, Showing, Staging};
 use kit::entry::living_run;
 use kit::scene::{Area, Point, SceneMessage, Vital};
 use kit::session::{
-    Account, AccountLine, Chapter, Narration, Playable, Rank, ReadingClock, Session, TableView, Viewing, remedies,
+    Account, AccountLine, Chapter, Narration, Rank, ReadingClock, Session, TableView, Viewing, remedies,
 };
 use std::rc::Rc;
 
@@ -90,7 +90,7 @@ fn nth_act(number: u64) -> Act {
 
 /// A run on a stage, and what was measured of it.
 struct StagedRun {
-    run: Box<dyn Session>,
+    run: Box<Session>,
     /// The step at which the reader takes over. Earlier inputs set the lesson up, and are not in the account.
     first_step: u32,
     account: Account,
@@ -136,7 +136,7 @@ impl StagedRun {
         let mut staging = self.run.staging(lost_messages_linger, None, Lang::En);
         // As on the page, a list below the stage names the messages whose labels find no room.
         staging.has_list = true;
-        let has_table = self.size == PHONE_STAGE && TableView::read(&*self.run, &mut staging, Lang::En).is_some();
+        let has_table = self.size == PHONE_STAGE && TableView::read(&self.run, &mut staging, Lang::En).is_some();
         (staging, if has_table { Point { y: DISCS_HEIGHT, ..self.size } } else { self.size })
     }
 
@@ -147,7 +147,7 @@ impl StagedRun {
         let showing = Showing { now, resting: false, lang: Lang::En, name_of: &|_| None };
         self.board = Board::new(staging.clone(), &self.layout, showing);
         assert_flights_can_be_read(&staging, &self.board, now);
-        assert_flights_are_listed(&*self.run, &staging);
+        assert_flights_are_listed(&self.run, &staging);
     }
 
     /// Restarts the tracking, at the start or after an act. The messages already in flight never count as too brief.
@@ -172,7 +172,7 @@ impl StagedRun {
                 length_px: &length_px,
                 advance: |run, until| run.advance(until, STEPS_PER_ADVANCE_MAX),
             };
-            self.clock.frame(&mut *self.run, FRAME_S, &viewing);
+            self.clock.frame(&mut self.run, FRAME_S, &viewing);
             self.draw();
             self.measure();
         }
@@ -224,7 +224,7 @@ impl StagedRun {
     fn assert_legible_at_rest(&self, name: &str) {
         let (now, lang) = (self.run.status().now, Lang::En);
         let (staging, size) = self.staging();
-        let marks = Marks { pins: Vec::new(), remedies: remedies(&*self.run, &staging, lang), armed: None };
+        let marks = Marks { pins: Vec::new(), remedies: remedies(&self.run, &staging, lang), armed: None };
         let showing = Showing { now, resting: true, lang, name_of: &|_| None };
         let mut layout = Layout::default();
         layout.update(&staging, size);
@@ -288,30 +288,30 @@ impl StagedRun {
         let mut candidates = (number..number + 2 * ACT_COUNT).map(nth_act);
         let inputs = candidates.find_map(|act| self.inputs_for(act, random).filter(is_possible));
         let (status_before, digest_before, account_before) =
-            (self.run.status(), self.run.digest(), chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
+            (self.run.status(), self.run.digest(), chapters(&mut self.account, &self.run, self.first_step, Lang::En));
         for input in inputs.expect("some act is possible") {
             self.run.inject(input).expect("it was checked");
         }
         self.draw();
         self.reset_tracking();
         // The narration judges the act by simulating copies of the run with and without it. `work` must finish them.
-        let mut narration = Narration::of(&*self.run, self.first_step, None).expect("the act is found");
+        let mut narration = Narration::of(&self.run, self.first_step, None).expect("the act is found");
         let never_interrupt = || false;
-        assert!(narration.work(&*self.run, &never_interrupt));
+        assert!(narration.work(&self.run, &never_interrupt));
         let mut reported = account_before.clone();
         for _ in 0..SECONDS_PER_ACT {
             self.play(1.0);
             let earlier =
-                core::mem::replace(&mut reported, chapters(&mut self.account, &*self.run, self.first_step, Lang::En));
+                core::mem::replace(&mut reported, chapters(&mut self.account, &self.run, self.first_step, Lang::En));
             let (old, new) = (lines(&earlier), lines(&reported));
             let stays = |(old, new): (&AccountLine, &AccountLine)| new.records.starts_with(&old.records);
             assert!(old.len() <= new.len() && old.iter().zip(&new).all(stays), "the account only grows");
         }
-        assert!(narration.work(&*self.run, &never_interrupt));
+        assert!(narration.work(&self.run, &never_interrupt));
         // The narration's report has the same parts in both languages.
-        let [en, zh] = Lang::ALL.map(|lang| narration.report(&*self.run, self.first_step, READER_ACTS_FROM, lang));
+        let [en, zh] = Lang::ALL.map(|lang| narration.report(&self.run, self.first_step, READER_ACTS_FROM, lang));
         assert_eq!((en.conclusion.is_some(), en.gauges.len()), (zh.conclusion.is_some(), zh.gauges.len()));
-        let mut undone = self.run.fork().expect("a run of the kit");
+        let mut undone = self.run.fork();
         undone.take_back(status_before.step, status_before.now);
         assert_eq!(
             (undone.status().now, undone.status().in_past, undone.digest()),
@@ -319,7 +319,7 @@ impl StagedRun {
             "Undo"
         );
         assert_eq!(
-            chapters(&mut self.account, &*undone, self.first_step, Lang::En),
+            chapters(&mut self.account, &undone, self.first_step, Lang::En),
             account_before,
             "the account after Undo"
         );
@@ -329,12 +329,12 @@ impl StagedRun {
     /// Asserts that the account leaves nothing out, that the trace supports each line, and that Chinese has the same
     /// lines. Returns the text of both accounts.
     fn assert_account(&self, en: &[Rc<Chapter>], name: &str) -> String {
-        let zh = chapters(&mut Account::default(), &*self.run, self.first_step, Lang::Zh);
+        let zh = chapters(&mut Account::default(), &self.run, self.first_step, Lang::Zh);
         assert!(
             en.iter().all(|it| it.title.starts_with("You ")) && zh.iter().all(|it| it.title.starts_with('你')),
             "{name}"
         );
-        let (evidence, reported) = (Evidence::since(&*self.run, en[0].step), lines(en));
+        let (evidence, reported) = (Evidence::since(&self.run, en[0].step), lines(en));
         assert!(reported.iter().map(|it| &it.records).eq(lines(&zh).iter().map(|it| &it.records)), "{name}");
         let untold = evidence.untold(&reported);
         assert!(untold.is_empty(), "{name}: {untold:?}");
@@ -353,7 +353,7 @@ impl StagedRun {
     }
 }
 
-fn chapters(account: &mut Account, run: &dyn Session, first_step: u32, lang: Lang) -> Vec<Rc<Chapter>> {
+fn chapters(account: &mut Account, run: &Session, first_step: u32, lang: Lang) -> Vec<Rc<Chapter>> {
     account.read(run, first_step, READER_ACTS_FROM, lang);
     account.chapters(run)
 }

@@ -11,7 +11,7 @@ use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, Random};
 use kit::entry::Opening;
 use kit::session::playground::{AnswerView, Outcome, OutcomesAhead, Player, PlaygroundView, Tick, promise};
-use kit::session::{Consequence, Params, Playable, ReadingClock, Session, Viewing};
+use kit::session::{Consequence, Params, ReadingClock, Session, Viewing};
 use std::io::Write;
 
 const RECORD: &str = "playground.txt";
@@ -27,7 +27,7 @@ const WATCHED_S_MAX: f64 = 25.0;
 /// A playground, driven by a simulated learner.
 pub struct Trial {
     pub player: Player,
-    pub run: Box<dyn Session>,
+    pub run: Box<Session>,
     watched_s: f64,
 }
 
@@ -38,28 +38,28 @@ impl Trial {
 
     fn for_story(entry: &Opening, story: &Params, side: usize) -> Self {
         let story_run = (entry.open)(story.clone(), 1).expect("the lesson opens");
-        let started = Player::start(&*story_run, entry.open);
+        let started = Player::start(&story_run, entry.open);
         let (mut player, mut run) = started.expect("each move of the start is possible, on both sides");
         if side == WITHOUT {
-            player.switch(&mut *run);
+            player.switch(&mut run);
         }
         Self { player, run, watched_s: 0.0 }
     }
 
     pub fn view(&self) -> PlaygroundView {
-        self.player.view(&*self.run, Lang::En)
+        self.player.view(&self.run, Lang::En)
     }
 
     /// Presses a suggestion, if its button allows that.
     pub fn press(&mut self, place: usize) -> bool {
-        self.view().suggestions[place].is_possible && self.player.press(&mut *self.run, place) != Tick::Refused
+        self.view().suggestions[place].is_possible && self.player.press(&mut self.run, place) != Tick::Refused
     }
 
     /// Does an act of the learner's own, if it is possible.
     pub fn act(&mut self, input: Input) -> bool {
-        self.player.before_act(&mut *self.run);
+        self.player.before_act(&mut self.run);
         let is_done = self.run.inject(input).is_ok();
-        self.player.update(&*self.run);
+        self.player.update(&self.run);
         is_done
     }
 
@@ -69,33 +69,33 @@ impl Trial {
         while self.player.is_under_way() {
             let viewing = Viewing {
                 is_catching: false,
-                until: self.player.next_at(&*self.run).unwrap_or(Micros::MAX),
+                until: self.player.next_at(&self.run).unwrap_or(Micros::MAX),
                 length_px: &|_, _| LINK_PX,
                 advance: |run, until| run.advance(until, u32::MAX),
             };
-            let frame_s = FRAME_S * self.player.haste(&*self.run);
-            clock.frame(&mut *self.run, frame_s, &viewing);
-            self.player.tick(&mut *self.run);
+            let frame_s = FRAME_S * self.player.haste(&self.run);
+            clock.frame(&mut self.run, frame_s, &viewing);
+            self.player.tick(&mut self.run);
             self.watched_s += FRAME_S;
             assert!(self.watched_s < 1_000.0, "the run never rests");
         }
-        self.player.work(&*self.run, &|| false);
+        self.player.work(&self.run, &|| false);
     }
 
     /// Lets time pass, as a learner does who plays on by hand.
     pub fn wait(&mut self, span: Micros) {
         let end = self.run.status().now + span;
         while self.run.status().now < end {
-            let next = self.player.next_at(&*self.run);
+            let next = self.player.next_at(&self.run);
             self.run.advance(next.map_or(end, |at| at.min(end)), u32::MAX);
-            self.player.tick(&mut *self.run);
+            self.player.tick(&mut self.run);
         }
     }
 
     /// Plays on until the outcomes are settled, or to the horizon if they keep changing. There are none without an act.
     pub fn outcomes(&mut self) -> Option<[Outcome; 2]> {
         loop {
-            self.player.work(&*self.run, &|| false);
+            self.player.work(&self.run, &|| false);
             let (view, now) = (self.view(), self.run.status().now);
             if view.is_settled {
                 return view.outcomes;
@@ -110,8 +110,8 @@ impl Trial {
 
     /// How both sides stand now.
     pub fn present(&mut self) -> [Outcome; 2] {
-        self.player.update(&*self.run);
-        self.player.work(&*self.run, &|| false);
+        self.player.update(&self.run);
+        self.player.work(&self.run, &|| false);
         self.view().outcomes.expect("there is an act")
     }
 
@@ -119,7 +119,7 @@ impl Trial {
     fn reopened(&self, entry: &Tested) -> Self {
         let run = (entry.open_link)(&self.run.link().expect("it fits into a link")).expect("the link opens");
         assert_eq!(run.digest(), self.run.digest());
-        let player = Player::resume(&*run, entry.open).expect("the link opens the playground");
+        let player = Player::resume(&run, entry.open).expect("the link opens the playground");
         Self { player, run, watched_s: 0.0 }
     }
 
@@ -136,13 +136,13 @@ impl Trial {
 
     /// What the page says of the side that is shown.
     fn page_text(&self, lang: Lang) -> String {
-        let view = self.player.view(&*self.run, lang);
+        let view = self.player.view(&self.run, lang);
         let outcome = view.outcomes.as_ref().filter(|_| view.is_settled).map(|both| both[view.side].clone());
         let outcome = outcome.map_or("…".to_owned(), |it| {
             let mark = it.is_good.map_or("", |is| if is { " (good)" } else { " (bad)" });
             it.words + mark
         });
-        let promise = promise(&*self.run, Some(&self.player), lang);
+        let promise = promise(&self.run, Some(&self.player), lang);
         let promise = promise.map_or_else(String::new, |it| match it.verdict {
             Some(Verdict::Violated(..)) => format!(" [broken: {}]", it.words),
             Some(Verdict::Holding) => String::new(),
@@ -152,7 +152,7 @@ impl Trial {
         if let Some(answer) = &view.answer {
             words += &format!("    before: {}. {}\n", answer.outcomes[view.side].words, answer.sentences.join(" "));
         }
-        let report = self.player.explanation(&*self.run, lang);
+        let report = self.player.explanation(&self.run, lang);
         for consequence in report.unwrap_or_default().consequences {
             words += &format!("    {} {}\n", consequence.at, consequence.sentence);
         }
@@ -167,7 +167,7 @@ impl Trial {
     fn text_of_both_sides(&mut self, lang: Lang) -> String {
         self.outcomes();
         let with = self.page_text(lang);
-        self.player.switch(&mut *self.run);
+        self.player.switch(&mut self.run);
         self.watch();
         with + &self.page_text(lang)
     }
@@ -176,7 +176,7 @@ impl Trial {
 /// A lesson that was written before playgrounds has none, and no record of one.
 fn has_playground(entry: &Tested) -> bool {
     let run = (entry.open)(entry.first_params(), 1).expect("the lesson opens");
-    let has_one = Player::exists_for(&*run);
+    let has_one = Player::exists_for(&run);
     if !has_one {
         assert!(entry.rows(RECORD).is_empty(), "the playground is gone");
         // Past the test runner, which hides what a passing test prints.
@@ -190,7 +190,7 @@ fn stories(entry: &Tested) -> Vec<Params> {
     let mut all = super::story::tracks(entry);
     all.retain(|story| match *story == entry.first_params() {
         true => has_playground(entry),
-        false => (entry.open)(story.clone(), 1).is_ok_and(|run| Player::is_of_later_story(&*run)),
+        false => (entry.open)(story.clone(), 1).is_ok_and(|run| Player::is_of_later_story(&run)),
     });
     all
 }
@@ -219,8 +219,8 @@ fn record(entry: &Tested, story: &Params) -> String {
     let mut transcript = String::new();
     for lang in Lang::ALL {
         let mut trial = Trial::for_story(entry, story, WITH);
-        let promise = promise(&*trial.run, Some(&trial.player), lang).expect("it has a property");
-        let view = trial.player.view(&*trial.run, lang);
+        let promise = promise(&trial.run, Some(&trial.player), lang).expect("it has a property");
+        let view = trial.player.view(&trial.run, lang);
         transcript.extend(view.question.map(|question| format!("== {question}\n")));
         let labels: Vec<_> = view.suggestions.into_iter().map(|it| it.label).collect();
         trial.follow(&Trial::watch);
@@ -274,10 +274,10 @@ fn assert_two_outcomes(entry: &Tested, story: &Params) {
         let mut late = Trial::for_story(entry, story, side);
         late.wait(Micros(late.run.pace().0 * 6));
         late.follow(&Trial::watch);
-        let kept = promise(&*late.run, Some(&late.player), Lang::En).and_then(|it| it.verdict);
+        let kept = promise(&late.run, Some(&late.player), Lang::En).and_then(|it| it.verdict);
         assert!(side == WITHOUT || !matches!(kept, Some(Verdict::Violated(..))), "after a long wait: {kept:?}");
         // This must not panic.
-        late.player.explanation(&*late.run, Lang::En);
+        late.player.explanation(&late.run, Lang::En);
         for percent in [1, 10, 50] {
             let mut trial = Trial::for_story(entry, story, side);
             let gap = Micros(trial.run.pace().0 * percent / 100);
@@ -305,14 +305,14 @@ fn assert_explained(entry: &Tested, story: &Params) -> [Outcome; 2] {
     assert!(view.is_settled && !view.has_own_acts && view.missing.1.is_empty(), "{view:?}");
     let outcomes = view.outcomes.expect("they are known when the run rests");
     let [without, with] = [WITHOUT, WITH].map(|_| {
-        trial.player.switch(&mut *trial.run);
+        trial.player.switch(&mut trial.run);
         trial.watch();
-        let report = trial.player.explanation(&*trial.run, Lang::En);
+        let report = trial.player.explanation(&trial.run, Lang::En);
         report.expect("the presses are explained").consequences
     });
     assert!(with.len() <= 3 && without.len() <= 3 && with != without);
     assert_eq!(trial.run.digest(), digest, "switching back restores the run");
-    let promise = promise(&*trial.run, Some(&trial.player), Lang::En).expect("it has a property");
+    let promise = promise(&trial.run, Some(&trial.player), Lang::En).expect("it has a property");
     assert_eq!(promise.verdict, Some(Verdict::Holding), "{}", promise.words);
     assert_answer_stays(&mut trial, &outcomes, [&with, &without]);
     outcomes
@@ -333,8 +333,8 @@ fn assert_answer_stays(trial: &mut Trial, outcomes: &[Outcome; 2], by_side: [&[C
         assert_eq!(trial.view().answer, Some(AnswerView { sentences, outcomes: outcomes.clone(), next }));
         let (side, missing) = trial.view().missing;
         let is_left_out = side == trial.view().side && !missing.is_empty();
-        added += usize::from(is_left_out || trial.player.explanation(&*trial.run, Lang::En).is_some());
-        trial.player.switch(&mut *trial.run);
+        added += usize::from(is_left_out || trial.player.explanation(&trial.run, Lang::En).is_some());
+        trial.player.switch(&mut trial.run);
     }
     assert_eq!(added, 2, "“{}” adds a sentence on each side", trial.view().suggestions[next].label);
 }
@@ -346,7 +346,7 @@ pub fn every_story_has_a_promise_of_at_most_fifteen_words(entry: &Tested) {
     let stories = super::story::tracks(entry).into_iter();
     let runs = stories.map(|params| (entry.open)(params, 1).expect("the story opens"));
     for run in runs.chain([Trial::new(entry, WITH).run]) {
-        match promise(&*run, None, Lang::En) {
+        match promise(&run, None, Lang::En) {
             Some(promise) => assert!(promise.words.split(' ').count() <= 15, "{}", promise.words),
             None => assert!(run.properties().iter().all(|it| it.kind != Kind::Always)),
         }
@@ -358,8 +358,8 @@ fn random_action(trial: &mut Trial, random: &mut Random) {
     let mut pick = |count: usize| random.below(count.max(1) as u64) as usize;
     let [one, other] = [(); 2].map(|()| NodeId(pick(trial.run.nodes().len()) as u16));
     match pick(12) {
-        0 => trial.player.undo(&mut *trial.run),
-        1 => trial.player.switch(&mut *trial.run),
+        0 => trial.player.undo(&mut trial.run),
+        1 => trial.player.switch(&mut trial.run),
         2 => trial.run.seek(pick(trial.run.status().steps_known as usize) as u32),
         3 => _ = trial.act(Input::node(one, NodeFault::Crash)),
         4 => _ = trial.act(Input::Cut(one, other)),
@@ -387,7 +387,7 @@ fn assert_links_agree(entry: &Tested, story: &Params) {
         let (mut trial, mut random) = (Trial::for_story(entry, story, WITH), Random::stream(seed, 0));
         for _ in 0..8 {
             random_action(&mut trial, &mut random);
-            let report = trial.player.explanation(&*trial.run, Lang::En);
+            let report = trial.player.explanation(&trial.run, Lang::En);
             assert!(report.is_none_or(|it| it.consequences.len() <= 3), "seed {seed}");
         }
         // Outcomes need at least one act. Moving a clock by a microsecond is always possible.
@@ -437,7 +437,7 @@ fn assert_outcomes_over_time(entry: &Tested, trial: &mut Trial, random: &mut Ran
             assert!(view.is_settled || shown.is_good == is_broken.then_some(false), "{name}: {shown:?}");
             both
         });
-        trial.player.switch(&mut *trial.run);
+        trial.player.switch(&mut trial.run);
         trial.wait(end - trial.run.status().now);
         outcomes_by_time
     });

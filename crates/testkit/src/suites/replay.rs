@@ -8,7 +8,7 @@ use kit::session::Session;
 const STEPS_MAX: u32 = 100_000;
 
 /// Two seconds in which a client asks something, and a server crashes and comes back.
-fn disturb(run: &mut dyn Session) {
+fn disturb(run: &mut Session) {
     run.set_questions(false);
     run.advance(Micros::from_ms(100), STEPS_MAX);
     if let Some(choice) = run.requests().into_iter().next() {
@@ -31,18 +31,18 @@ fn disturb(run: &mut dyn Session) {
 /// each of its algorithms in a short run; with the name of the run and the digest at its end.
 fn digests(entry: &Tested) -> String {
     let mut lines = String::new();
-    let mut add = |name: &str, run: &dyn Session| {
+    let mut add = |name: &str, run: &Session| {
         lines += &format!("{name} {}\n", digest_hex(run.digest()));
     };
     for (at, params) in entry.algorithms().into_iter().enumerate() {
         let mut run = (entry.open)(params, 1).expect("an algorithm of the lesson can be chosen");
-        disturb(&mut *run);
-        add(&format!("algorithm.{at}"), &*run);
+        disturb(&mut run);
+        add(&format!("algorithm.{at}"), &run);
     }
     let stored = entry.read("runs.txt");
     for (name, link) in stored.lines().filter_map(|line| line.split_once(' ')) {
         let run = (entry.open_link)(link).expect("a stored run opens");
-        add(name, &*run);
+        add(name, &run);
     }
     lines
 }

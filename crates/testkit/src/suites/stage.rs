@@ -10,9 +10,8 @@ use crate::seeds::share;
 use crate::{Lack, Tested};
 use engine::i18n::Lang;
 use engine::sim::Micros;
-use kit::board::{Board, Card, Layout, Showing, Staging, joined};
+use kit::board::{Board, Layout, Showing, Staging, joined};
 use kit::scene::{ChartPlot, Glyph, Point};
-use kit::session::Playable;
 use kit::session::{LogReader, ParamKind, Params, Session};
 use std::path::Path;
 
@@ -37,12 +36,12 @@ fn section(entry: &Tested, lang: Lang, name: &str) -> (&'static str, &'static st
 }
 
 /// Whether a story shows the table of logs as its main picture.
-fn has_table(run: &dyn Session) -> bool {
+fn has_table(run: &Session) -> bool {
     LogReader::about(run).is_some_and(|(_, is_usual)| is_usual)
 }
 
-pub(super) fn staging(entry: &Tested, run: &dyn Session, card: Option<usize>, lang: Lang) -> Staging {
-    let mut staging = run.staging(Micros::ZERO, card.and_then(|card| run.card(card, lang)), lang);
+pub(super) fn staging(entry: &Tested, run: &Session, card: Option<usize>, lang: Lang) -> Staging {
+    let mut staging = run.staging(Micros::ZERO, card.map(|card| run.card(card, lang)), lang);
     if let Some(card) = card {
         staging.show_named(section(entry, lang, &format!("story.{}", run.story()[card].id)).1);
         if has_table(run) {
@@ -52,7 +51,7 @@ pub(super) fn staging(entry: &Tested, run: &dyn Session, card: Option<usize>, la
     staging
 }
 
-fn board(entry: &Tested, run: &dyn Session, card: Option<usize>, lang: Lang, size: Point) -> Board {
+fn board(entry: &Tested, run: &Session, card: Option<usize>, lang: Lang, size: Point) -> Board {
     // A row of the legend begins with a message's letters, and ends with its name.
     let name_of = |glyph: &Glyph| {
         let mut legend = section(entry, lang, "legend").1.lines();
@@ -66,7 +65,7 @@ fn board(entry: &Tested, run: &dyn Session, card: Option<usize>, lang: Lang, siz
 }
 
 /// Whether a lesson lays out its own stage. Other lessons get a generic layout, which is checked less strictly.
-fn has_zones(run: &dyn Session) -> bool {
+fn has_zones(run: &Session) -> bool {
     !run.staging(Micros::ZERO, None, Lang::En).zones.is_empty()
 }
 
@@ -95,10 +94,10 @@ struct ScreenReport {
 }
 
 impl ScreenReport {
-    fn add_card(&mut self, entry: &Tested, run: &dyn Session, card: usize, id: &str) {
+    fn add_card(&mut self, entry: &Tested, run: &Session, card: usize, id: &str) {
         let ((screen, size), lang) = (SCREENS[self.screen], self.lang);
         // Beside the table or the chart, every screen has the stage of a phone.
-        let charted = Vec::from_iter(run.card(card, lang).iter().flat_map(Card::chart_pins).flatten());
+        let charted = Vec::from_iter(run.card(card, lang).chart_pins().into_iter().flatten());
         let is_beside = has_table(run) || !charted.is_empty();
         for place in charted {
             let count = run.chart(lang).map_or(0, |chart| match chart.plot {
@@ -156,7 +155,7 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
     for seed in share(SEEDS.into()) {
         for params in tracks(entry) {
             let name = format!("{id}, seed {seed}");
-            followed += walk(&name, &mut *open(entry, &params, seed), |run| {
+            followed += walk(&name, &mut open(entry, &params, seed), |run| {
                 let story = run.story();
                 let Some(card) = story.iter().rposition(|step| step.reached.is_some()) else {
                     return;
@@ -194,8 +193,8 @@ pub(super) fn write_shots(name: &str, figures: &str) {
 }
 
 /// Asserts that each of a card's sentences has a pin that points at something.
-fn assert_sentences_have_subjects(entry: &Tested, run: &dyn Session, card: usize, id: &str) {
-    let staging = run.staging(Micros::ZERO, run.card(card, Lang::En), Lang::En);
+fn assert_sentences_have_subjects(entry: &Tested, run: &Session, card: usize, id: &str) {
+    let staging = run.staging(Micros::ZERO, Some(run.card(card, Lang::En)), Lang::En);
     let card = staging.card.expect("a card was asked for");
     let (lesson, seed) = (entry.about.id, run.seed());
     let at = format!("{lesson}, {id}, seed {seed}: {:?}", card.pins);
@@ -214,17 +213,17 @@ pub fn no_plates_meet_in_any_stored_run(entry: &Tested) {
         let run = (entry.open_link)(link).expect("a stored run opens");
         // Drawing a card must not panic, whatever faults the reader has caused.
         for card in 0..run.story().len() {
-            board(entry, &*run, Some(card), Lang::Zh, PHONE_STAGE);
+            board(entry, &run, Some(card), Lang::Zh, PHONE_STAGE);
         }
-        assert_plates_apart(entry, &*run, name);
+        assert_plates_apart(entry, &run, name);
     }
 }
 
-pub(super) fn draws_pile(entry: &Tested, run: &dyn Session) -> bool {
+pub(super) fn draws_pile(entry: &Tested, run: &Session) -> bool {
     board(entry, run, None, Lang::En, PHONE_STAGE).figures.iter().any(|it| it.markup.contains("class=\"pile\""))
 }
 
-fn assert_plates_apart(entry: &Tested, run: &dyn Session, name: &str) {
+fn assert_plates_apart(entry: &Tested, run: &Session, name: &str) {
     for (screen, size) in SCREENS {
         let figures = board(entry, run, None, Lang::En, size).figures;
         assert_eq!(figures.len(), run.nodes().len(), "{name}, {screen}");
@@ -255,12 +254,12 @@ pub fn no_plates_meet_on_the_fullest_stage(entry: &Tested) {
     for params in entry.algorithms() {
         let params = fullest(entry, params);
         let (run, name) = (open(entry, &params, 1), format!("{params:?}"));
-        assert_plates_apart(entry, &*run, &name);
+        assert_plates_apart(entry, &run, &name);
     }
 }
 
 /// Asserts that each *Replay without …* on this card changes the outcome. Returns how many the card offers.
-fn replay_without(entry: &Tested, run: &dyn Session, id: &str) -> usize {
+fn replay_without(entry: &Tested, run: &Session, id: &str) -> usize {
     let offered = || run.without().iter().filter(|without| without.card == id);
     for without in offered() {
         let [with, lacking] = without.both(run, entry.open).expect("its parameters are the lesson's");

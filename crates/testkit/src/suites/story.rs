@@ -24,7 +24,7 @@ pub fn tracks(entry: &Entry) -> Vec<Params> {
 
 /// Follows the story: waits for its events, and does what the page offers. Returns the questions
 /// that came up.
-fn follow(session: &mut dyn Session) -> Vec<&'static str> {
+fn follow(session: &mut Session) -> Vec<&'static str> {
     let mut asked = Vec::new();
     let end = Micros::from_s(60);
     while session.status().now < end {
@@ -55,7 +55,7 @@ fn follow(session: &mut dyn Session) -> Vec<&'static str> {
 
 /// Like [`follow`], for a story without tasks. Its acts may be milliseconds apart, so it is played by *Continue*, at 20
 /// frames a second.
-fn demonstrate(session: &mut dyn Session) -> Vec<&'static str> {
+fn demonstrate(session: &mut Session) -> Vec<&'static str> {
     let mut asked = Vec::new();
     while let Some(mut drive) = Drive::begin_unwatched(session) {
         for frame in 0.. {
@@ -83,8 +83,8 @@ pub fn stories_come_to_their_end(entry: &Tested) {
             let is_demonstration =
                 entry.params.iter().any(|it| it.key == "story") && session.tasks().iter().all(|task| !task.fits);
             let asked = match is_demonstration {
-                false => follow(&mut *session),
-                true => demonstrate(&mut *session),
+                false => follow(&mut session),
+                true => demonstrate(&mut session),
             };
             let story = session.story();
             assert!((5..=9).contains(&story.len()), "{} steps", story.len());

@@ -7,14 +7,14 @@ use engine::sim::{Input, MessageFault, MessageId, Micros};
 use kit::board::{Arrow, Ending};
 use kit::entry::living_run;
 use kit::scene::Stretch;
-use kit::session::{Playable, Session, SpaceTimeArrow};
+use kit::session::{Session, SpaceTimeArrow};
 
 const STEPS: u32 = 120;
 /// The number of steps from one dropped message to the next.
 const DROP_EVERY: u32 = 25;
 
 /// Plays [`STEPS`] steps, and returns the non-periodic messages that the stage showed.
-fn play(run: &mut dyn Session) -> Vec<MessageId> {
+fn play(run: &mut Session) -> Vec<MessageId> {
     let mut shown = Vec::new();
     for step in 1..=STEPS {
         let staging = run.staging(Micros::ZERO, None, Lang::En);
@@ -43,7 +43,7 @@ pub fn the_arrows_are_the_messages_of_the_trace(entry: &Tested) {
         let mut run = living_run(entry, params, 1, true).expect("the lesson opens");
         run.set_questions(false);
         let from = run.status().now;
-        let shown = play(&mut *run);
+        let shown = play(&mut run);
         let now = run.status().now;
         let mut arrows = run.lanes(Stretch { from, span: now - from }, &[], run.nodes().len(), Lang::En).arrows;
         count += arrows.len();

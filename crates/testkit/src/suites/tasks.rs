@@ -7,12 +7,12 @@ use engine::i18n::Lang;
 use engine::sim::Micros;
 use kit::entry::{Entry, StoredCheck, TaskScripts};
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{Params, Playable, Session, TaskView, VARIANT};
+use kit::session::{Params, Session, TaskView, VARIANT};
 
 /// A default test run takes only the last seed.
 const SEEDS: [u64; 5] = [u64::MAX, 2_026, 3, 2, 1];
 
-fn open(entry: &Entry, task: &TaskScripts, seed: u64) -> Box<dyn Session> {
+fn open(entry: &Entry, task: &TaskScripts, seed: u64) -> Box<Session> {
     let params = Params::defaults(entry.params)
         .with_each(entry.params, task.params)
         .expect("a task is set in parameters that the lesson has");
@@ -21,22 +21,22 @@ fn open(entry: &Entry, task: &TaskScripts, seed: u64) -> Box<dyn Session> {
     session
 }
 
-fn view(session: &dyn Session, task: &TaskScripts) -> TaskView {
+fn view(session: &Session, task: &TaskScripts) -> TaskView {
     let found = session.tasks().into_iter().find(|view| view.id == task.id);
     found.expect("a run knows the tasks of its lesson")
 }
 
-pub(super) fn play_script(entry: &Entry, task: &TaskScripts, script: &str, seed: u64) -> Box<dyn Session> {
+pub(super) fn play_script(entry: &Entry, task: &TaskScripts, script: &str, seed: u64) -> Box<Session> {
     let mut session = open(entry, task, seed);
-    let script = parse(script, &NamesOf(&*session)).unwrap_or_else(|error| panic!("{}: {error}", task.id));
+    let script = parse(script, &NamesOf(&session)).unwrap_or_else(|error| panic!("{}: {error}", task.id));
     assert!(!script.acts.is_empty(), "{}: a stored script does something", task.id);
-    play(&mut *session, &script).unwrap_or_else(|error| panic!("{}: {error}", task.id));
+    play(&mut session, &script).unwrap_or_else(|error| panic!("{}: {error}", task.id));
     session
 }
 
 fn played(entry: &Entry, task: &TaskScripts, script: &str, seed: u64) -> TaskView {
     let mut session = play_script(entry, task, script, seed);
-    let view = view(&*session, task);
+    let view = view(&session, task);
     if let Some(step) = view.solved {
         session.seek(step);
     }
@@ -82,7 +82,7 @@ pub fn doing_nothing_does_not(entry: &Tested) {
     for_each_task_and_seed(entry, |entry, task, seed| {
         let mut session = open(entry, task, seed);
         session.advance(Micros::from_s(15), u32::MAX);
-        assert_eq!(view(&*session, task).solved, None, "{} solves itself, seed {seed}", task.id);
+        assert_eq!(view(&session, task).solved, None, "{} solves itself, seed {seed}", task.id);
     });
 }
 
@@ -97,10 +97,10 @@ pub fn the_solution_in_other_parameters_does_not_count(entry: &Tested) {
         let params = params.and_then(|params| params.with(entry.params, VARIANT, 0));
         let session = params.and_then(|params| (entry.open)(params, 1));
         let mut session = session.expect("every lesson has its correct protocol");
-        let script = parse(task.solution, &NamesOf(&*session)).expect("it is well formed");
+        let script = parse(task.solution, &NamesOf(&session)).expect("it is well formed");
         // The correct protocol takes other steps, so it may refuse a later act.
-        let _ = play(&mut *session, &script);
-        let view = view(&*session, &task);
+        let _ = play(&mut session, &script);
+        let view = view(&session, &task);
         assert!(!view.fits && view.solved.is_none(), "{}", task.id);
     }
 }

@@ -8,7 +8,7 @@ use crate::seeds::seeds;
 use engine::checks::{Kind, Verdict};
 use engine::i18n::Lang;
 use engine::sim::{DiskFault, Input, Micros, NodeFault, NodeId, Random, Target};
-use kit::session::{EventKind, LinearVerdict, Operation, Outcome, Params, Playable, PropertyView, Returned, Session};
+use kit::session::{EventKind, LinearVerdict, Operation, Outcome, Params, PropertyView, Returned, Session};
 use std::collections::{BTreeMap, BTreeSet};
 
 const RUNS: u64 = 40;
@@ -17,7 +17,7 @@ const RUNS_MIN: u64 = 8;
 const STEPS_MAX: u32 = 3_000;
 
 /// Advances the run by `paces`, with one random request at the start of each.
-fn run_with_requests(run: &mut dyn Session, paces: u64, random: &mut Random) {
+fn run_with_requests(run: &mut Session, paces: u64, random: &mut Random) {
     for _ in 0..paces {
         let requests = run.requests();
         if let Some(choice) = requests.get(random.below(requests.len().max(1) as u64) as usize) {
@@ -51,25 +51,25 @@ fn lasting_faults(nodes: &[NodeId], random: &mut Random) -> Vec<Input> {
 }
 
 /// A run with requests, then faults, then further requests.
-fn faulty_run(entry: &Tested, params: &Params, seed: u64, faults: Faults) -> Box<dyn Session> {
+fn faulty_run(entry: &Tested, params: &Params, seed: u64, faults: Faults) -> Box<Session> {
     let mut run = (entry.open)(params.clone(), seed).expect("these are allowed");
     run.set_questions(false);
     run.set_violation_stops(false);
     let mut random = Random::stream(seed, 0);
-    run_with_requests(&mut *run, 2, &mut random);
+    run_with_requests(&mut run, 2, &mut random);
     let nodes: Vec<NodeId> = run.nodes().into_iter().map(|(id, ..)| id).collect();
     for fault in faults(&nodes, &mut random) {
         // Some are refused, such as a fault of a disk that a lesson lacks.
         let _ = run.inject(fault);
     }
     run.advance(run.status().now + run.pace(), STEPS_MAX);
-    run_with_requests(&mut *run, 1 + random.below(4), &mut random);
+    run_with_requests(&mut run, 1 + random.below(4), &mut random);
     run
 }
 
 /// The *eventually* properties that are witnessed after one more step, and whether that step had no note and no reply.
 /// `None` if no step comes within a minute.
-fn witnessed_after_a_step(run: &mut dyn Session) -> Option<(BTreeSet<&'static str>, bool)> {
+fn witnessed_after_a_step(run: &mut Session) -> Option<(BTreeSet<&'static str>, bool)> {
     let (steps, records) = (run.status().step, run.record_count());
     run.advance(run.status().now + Micros::from_s(60), 1);
     if run.status().step <= steps {
@@ -93,7 +93,7 @@ pub fn each_good_verdict_is_true_of_the_final_state(entry: &Tested) {
             let no_op = Input::node(NodeId(0), NodeFault::Skew(0));
             reset_run.inject(no_op).expect("a clock can always be set");
             if let Some(((witnessed, _), (witnessed_after_reset, is_idle))) =
-                witnessed_after_a_step(&mut *run).zip(witnessed_after_a_step(&mut *reset_run))
+                witnessed_after_a_step(&mut run).zip(witnessed_after_a_step(&mut reset_run))
             {
                 stale.extend(witnessed.difference(&witnessed_after_reset).map(|id| (*id, seed)));
                 state_properties.extend(witnessed_after_reset.into_iter().filter(|_| is_idle));
@@ -116,7 +116,7 @@ fn promises_service(view: &PropertyView) -> bool {
 }
 
 /// Makes a request, plays a few steps, and returns lasting faults for the caller to inject.
-fn faults_after_request(run: &mut dyn Session, random: &mut Random) -> Vec<Input> {
+fn faults_after_request(run: &mut Session, random: &mut Random) -> Vec<Input> {
     let nodes: Vec<NodeId> = run.nodes().into_iter().map(|(id, ..)| id).collect();
     let requests = run.requests();
     let Some(choice) = requests.get(random.below(requests.len().max(1) as u64) as usize) else { return Vec::new() };
@@ -135,7 +135,7 @@ fn faults_after_request(run: &mut dyn Session, random: &mut Random) -> Vec<Input
 }
 
 /// Describes how clients are not being served, judged by their history alone; `None` if they are served.
-fn service_failure(run: &dyn Session, promise: &PropertyView, crashed: &[NodeId]) -> Option<String> {
+fn service_failure(run: &Session, promise: &PropertyView, crashed: &[NodeId]) -> Option<String> {
     let overdue_before = run.status().now - Micros(run.pace().0 * PATIENCE_PACES);
     let is_open = |it: &Operation| it.outcome == Outcome::Pending;
     let mut history = run.history(usize::MAX, Lang::En);
@@ -163,18 +163,18 @@ pub fn no_promise_of_service_is_witnessed_while_clients_go_without(entry: &Teste
         let (mut run, mut random) = (open(params, seed), Random::stream(seed, 0));
         run.set_questions(false);
         run.set_violation_stops(false);
-        run_with_requests(&mut *run, 2, &mut random);
+        run_with_requests(&mut run, 2, &mut random);
         let mut crashed = Vec::new();
-        for fault in faults_after_request(&mut *run, &mut random) {
+        for fault in faults_after_request(&mut run, &mut random) {
             if let (Ok(()), Input::Node(Target::Node(id), NodeFault::Crash)) = (run.inject(fault.clone()), fault) {
                 crashed.push(id);
             }
         }
-        run_with_requests(&mut *run, random.below(4), &mut random);
+        run_with_requests(&mut run, random.below(4), &mut random);
         run.advance(run.status().now + Micros(run.pace().0 * (PATIENCE_PACES + 1)), STEPS_MAX * 5);
         let is_good = |view: &PropertyView| promises_service(view) && matches!(view.verdict, Verdict::Witnessed(..));
         for view in run.properties().into_iter().filter(is_good) {
-            untrue.extend(service_failure(&*run, &view, &crashed).map(|why| (view.id, (why, run.link()))));
+            untrue.extend(service_failure(&run, &view, &crashed).map(|why| (view.id, (why, run.link()))));
         }
     }
     assert_eq!(untrue, BTreeMap::new(), "witnessed, although clients go without: see `Claims::SERVICES`");
@@ -183,7 +183,7 @@ pub fn no_promise_of_service_is_witnessed_while_clients_go_without(entry: &Teste
 /// If wiping all disks makes the history non-linearizable, and a plain restart does not, some safety property must no
 /// longer be reported as holding.
 pub fn data_that_clients_miss_leaves_a_property_unclaimed_or_violated(entry: &Tested) {
-    let is_linearizable = |run: &dyn Session| {
+    let is_linearizable = |run: &Session| {
         let report = (entry.linearity)(&run.link().ok()?, 10_000, Lang::En).ok()?;
         Some(!matches!(report.verdict, LinearVerdict::No(_)))
     };
@@ -191,7 +191,7 @@ pub fn data_that_clients_miss_leaves_a_property_unclaimed_or_violated(entry: &Te
         for seed in 0..seeds(RUNS / 4) {
             let wiped = faulty_run(entry, &params, seed, |nodes, _| outage(nodes, NodeFault::RestartWiped));
             let restarted = || faulty_run(entry, &params, seed, |nodes, _| outage(nodes, NodeFault::Restart));
-            if is_linearizable(&*wiped) == Some(false) && is_linearizable(&*restarted()) == Some(true) {
+            if is_linearizable(&wiped) == Some(false) && is_linearizable(&restarted()) == Some(true) {
                 let safety = Vec::from_iter(wiped.properties().into_iter().filter(|it| it.kind == Kind::Always));
                 // An eventually consistent store promises nothing of its history.
                 assert!(safety.is_empty() || safety.iter().any(|it| it.verdict != Verdict::Holding), "seed {seed}");

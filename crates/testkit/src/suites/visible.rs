@@ -3,7 +3,7 @@
 
 use engine::i18n::Lang;
 use kit::board::{Board, mentions, plain_text};
-use kit::session::{LogReader, Playable, Session};
+use kit::session::{LogReader, Session};
 
 /// A number after one of these words is a value that a node or a message holds.
 const NOUNS: [&str; 10] = ["term", "ballot", "view", "epoch", "version", "token", "index", "price", "value", "ring"];
@@ -15,8 +15,8 @@ const COLUMNS: u64 = 4;
 pub(super) struct Table(String);
 
 impl Table {
-    pub fn of(run: &dyn Session, card: usize, lang: Lang) -> Self {
-        let first = run.card(card, lang).and_then(|card| card.first_column(COLUMNS));
+    pub fn of(run: &Session, card: usize, lang: Lang) -> Self {
+        let first = run.card(card, lang).first_column(COLUMNS);
         let table = LogReader::default().read(run, first, COLUMNS, lang).expect("the run has a table");
         let (words, _) = LogReader::about(run).expect("the run has a table");
         let cells = table.rows.iter().flat_map(|row| row.cells.iter().chain(&row.snapshot));

@@ -13,7 +13,7 @@ use engine::i18n::Text;
 use engine::sim::{DiskFault, Input, InputError, LinkSettings, NodeFault, NodeId, Random, World, WorldConfig, Writes};
 use kit::param;
 use kit::session::{
-    About, Breakage, Claims, Lesson, Param, Params, Prediction, Refutation, Role, Run, Stage, StoryStep, Supplied,
+    About, Breakage, Claims, Lesson, Param, Params, Prediction, Refutation, Role, Session, Stage, StoryStep, Supplied,
     Task, Teaching,
 };
 
@@ -82,7 +82,7 @@ pub fn params(assignment: &'static Assignment, scenario: &Scenario) -> Params {
 }
 
 /// A run in which nothing has happened yet. Its parameters have been checked.
-pub fn begin(params: Params, program: &Program, seed: u64) -> Run<Bench> {
+pub fn begin(params: Params, program: &Program, seed: u64) -> Session {
     let own = Supplied {
         protocol: Workshop { program: program.clone(), ..Bench::protocol(&params) },
         appendix: crate::link::appendix(program),
@@ -91,7 +91,7 @@ pub fn begin(params: Params, program: &Program, seed: u64) -> Run<Bench> {
             matches!(input, Input::Node(_, NodeFault::Disk(DiskFault::Loses))).then_some(InputError::OutOfRange)
         },
     };
-    Run::supplied(own, params, seed).expect("the parameters have been checked")
+    Session::supplied::<Bench>(own, params, seed)
 }
 
 impl Lesson for Bench {

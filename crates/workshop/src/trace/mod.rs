@@ -47,12 +47,12 @@ impl Trace {
 
     /// Goes to the present moment of a run of its program. Only steps that it has not seen take work, so a rewind
     /// takes none. After a branch, or for another run, it starts over.
-    pub fn follow(&mut self, run: &dyn Session) {
+    pub fn follow(&mut self, run: &Session) {
         self.follow_for(run, u32::MAX);
     }
 
     /// Like [`Trace::follow`], but plays at most `steps_max` steps. Returns whether it has caught up.
-    pub fn follow_for(&mut self, run: &dyn Session, steps_max: u32) -> bool {
+    pub fn follow_for(&mut self, run: &Session, steps_max: u32) -> bool {
         let (present, script) = (run.status().step, run.script());
         self.replay.take_if(|it| !it.agrees(run, &script, present));
         let begin = || Replay::new(&self.program, run);

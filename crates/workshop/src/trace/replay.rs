@@ -78,7 +78,7 @@ pub struct Replay {
 }
 
 impl Replay {
-    pub fn new(program: &Program, run: &dyn Session) -> Self {
+    pub fn new(program: &Program, run: &Session) -> Self {
         let (params, seed) = (run.params().clone(), run.seed());
         // The run of a released link plays in that language, whatever compiled its program.
         let link = run.link().and_then(|link| CodeLink::read(&link));
@@ -115,7 +115,7 @@ impl Replay {
     }
 
     /// Whether it is the same as a run, as far as both have come.
-    pub fn agrees(&self, run: &dyn Session, script: &Script, present: u32) -> bool {
+    pub fn agrees(&self, run: &Session, script: &Script, present: u32) -> bool {
         let common = present.min(self.played());
         let [own, other] = [&self.script, script].map(|it| &it.0[..it.count_before(common)]);
         self.seed == run.seed() && self.params == *run.params() && own == other

@@ -47,7 +47,7 @@ pub fn is_sweep() -> bool {
 }
 
 /// A run with busy clients, up to a time or to its first violation. Times are in milliseconds.
-pub fn play(id: &str, source: &str, acts: &[(u64, Input)], until_ms: u64) -> Box<dyn Session> {
+pub fn play(id: &str, source: &str, acts: &[(u64, Input)], until_ms: u64) -> Box<Session> {
     let mut scenario = Scenario::fresh(1);
     let timed = |(ms, input): &(u64, Input)| (Micros::from_ms(*ms), input.clone());
     scenario.acts = acts.iter().map(timed).collect();
@@ -56,7 +56,7 @@ pub fn play(id: &str, source: &str, acts: &[(u64, Input)], until_ms: u64) -> Box
 }
 
 /// The first of the properties that is violated, and why.
-pub fn violation(run: &dyn Session) -> Option<(&'static str, Text)> {
+pub fn violation(run: &Session) -> Option<(&'static str, Text)> {
     let mut properties = run.properties().into_iter();
     properties.find_map(|property| match property.verdict {
         Verdict::Violated(_, why) => Some((property.id, why)),
@@ -65,14 +65,14 @@ pub fn violation(run: &dyn Session) -> Option<(&'static str, Text)> {
 }
 
 /// What the nodes have printed, in order.
-pub fn printed(run: &dyn Session) -> Vec<String> {
+pub fn printed(run: &Session) -> Vec<String> {
     let rows = run.events(None, 10_000, None, &[], Lang::En);
     let texts = rows.iter().filter_map(|row| row.words.split_once(PRINTED));
     texts.rev().map(|(_, text)| text.to_owned()).collect()
 }
 
 /// All that the page would show of this moment.
-pub fn look_at(run: &dyn Session) -> String {
+pub fn look_at(run: &Session) -> String {
     let mut shown = String::new();
     for lang in [Lang::En, Lang::Zh] {
         let staging = run.staging(Micros::from_ms(100), None, lang);

@@ -12,7 +12,7 @@ fn assert_fail(cases: &[Case<'_>]) -> String {
     let mut all = String::new();
     for (source, line, expected) in cases {
         let run = play("exactly-once", source, &[], 2_000);
-        let (property, why) = violation(&*run).expect(source);
+        let (property, why) = violation(&run).expect(source);
         assert_eq!((property, line_of(&why)), ("runs", *line), "{source:.80}: {why:?}");
         assert!(why.en.contains(expected), "{source:.80}: {}", why.en);
         assert!(!why.zh.is_ascii(), "{source:.80}");
@@ -143,7 +143,7 @@ const COMMON_MISTAKES: &[Case<'static>] = &[
 fn every_hint_is_reached() {
     let acts = [NodeFault::Crash, NodeFault::Restart].map(|fault| (1, Input::node(NodeId(0), fault)));
     let run = play("exactly-once", "disk.f = [iter(())]", &acts, 2);
-    let shown = assert_fail(COMMON_MISTAKES) + &violation(&*run).unwrap().1.en;
+    let shown = assert_fail(COMMON_MISTAKES) + &violation(&run).unwrap().1.en;
     let source = include_str!("../../src/error.rs");
     let (_, hints) = source.split_once("static HINTS").unwrap();
     for hint in hints.split("Text::new(").skip(1) {
@@ -155,10 +155,10 @@ fn every_hint_is_reached() {
 #[test]
 fn what_was_printed_before_an_error_is_shown_and_nothing_is_sent() {
     let run = play("exactly-once", "print('before')\nsend(1, 'a')\n1 / 0", &[], 100);
-    assert_eq!(printed(&*run), ["before"]);
-    let why = violation(&*run).unwrap().1;
+    assert_eq!(printed(&run), ["before"]);
+    let why = violation(&run).unwrap().1;
     assert_eq!(why.en, "S1, line 3: ZeroDivisionError: divide by zero");
-    assert!(!look_at(&*run).contains("sends"));
+    assert!(!look_at(&run).contains("sends"));
 }
 
 #[test]
@@ -169,7 +169,7 @@ fn a_misspelt_handler_is_named_and_a_helper_is_not() {
         "def on_store(): pass\nglobals()['on_' + 'store']()",
         "def on_start(): pass\ndef on_strat(): pass",
     ] {
-        assert!(violation(&*play("exactly-once", source, &[], 0)).is_none(), "{source}");
+        assert!(violation(&play("exactly-once", source, &[], 0)).is_none(), "{source}");
     }
 }
 

@@ -12,7 +12,7 @@ use proptest::test_runner::{Config, RngAlgorithm, TestRng, TestRunner};
 /// letter (`s` send, `r` reply, `a` announce, `e` error, …), and fields that are separated by the byte 1.
 const FORGE: &str = "import _runtime\ndef forge(text): _runtime.out.write(text)\n";
 
-fn assert_is_shown_safely(run: &dyn Session) {
+fn assert_is_shown_safely(run: &Session) {
     let shown = look_at(run);
     assert!(shown.len() < 300_000, "{} bytes", shown.len());
     // As `Debug` writes them.
@@ -35,7 +35,7 @@ fn forged_effects_are_refused() {
         (r#"\0e  File "node.py", line 4000000000\nOops"#, "Oops"),
     ] {
         let run = play("exactly-once", &format!("{FORGE}forge('{record}')"), &[], 10);
-        let (property, why) = violation(&*run).expect(record);
+        let (property, why) = violation(&run).expect(record);
         assert!(property == "runs" && why.en.contains(words), "{record}: {why:?}");
     }
 }
@@ -53,9 +53,9 @@ fn a_hostile_look_changes_nothing() {
     ] {
         let source = format!("{}\n{code}", assignment("exactly-once").starter);
         let mut looked_at = play("exactly-once", &source, &[], 50);
-        assert_is_shown_safely(&*looked_at);
+        assert_is_shown_safely(&looked_at);
         looked_at.advance(Micros::from_ms(150), 1_000);
-        assert_eq!(violation(&*looked_at), None, "{code}");
+        assert_eq!(violation(&looked_at), None, "{code}");
         assert_eq!(looked_at.digest(), play("exactly-once", &source, &[], 150).digest(), "{code}");
     }
 }
@@ -79,7 +79,7 @@ fn try_programs(sources: impl Strategy<Value = String>) {
             run.inject(Input::node(NodeId(0), fault)).unwrap();
         }
         run.advance(Micros::from_ms(120), 15);
-        assert_is_shown_safely(&*run);
+        assert_is_shown_safely(&run);
         Ok(())
     });
     result.unwrap();

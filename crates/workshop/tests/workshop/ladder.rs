@@ -69,7 +69,7 @@ fn mistakes_are_caught(id: &str) {
             });
             let failure = checker.failure(seed).unwrap().unwrap();
             let run = (failure.scenario).play(assignment(id), &program(&wrong.source));
-            assert_eq!(violation(&*run), Some((property, failure.why)), "{id} {name}");
+            assert_eq!(violation(&run), Some((property, failure.why)), "{id} {name}");
             let acts = failure.scenario.acts.len();
             println!("{id:16} {name:32} {property:14} {acts:2} acts, caught in runs {runs:3?}");
         }

@@ -14,8 +14,8 @@ fn at_server(ms: u64, fault: NodeFault) -> (u64, Input) {
 /// What a program prints at the only server.
 fn output(source: &str, acts: &[(u64, Input)]) -> Vec<String> {
     let run = play("exactly-once", &format!("{source}{SILENT}"), acts, 100);
-    assert_eq!(violation(&*run), None, "{source}");
-    printed(&*run)
+    assert_eq!(violation(&run), None, "{source}");
+    printed(&run)
 }
 
 #[test]

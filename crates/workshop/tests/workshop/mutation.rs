@@ -73,6 +73,6 @@ fn a_late_promise_and_a_late_acknowledgement_are_found_and_replay() {
         let failure = report.unwrap().failure.expect(id);
         assert!(failure.why.en.contains(words), "{}", failure.why.en);
         let run = failure.scenario.play(assignment(id), &program(&wrong));
-        assert_eq!(violation(&*run).map(|it| it.1), Some(failure.why));
+        assert_eq!(violation(&run).map(|it| it.1), Some(failure.why));
     }
 }

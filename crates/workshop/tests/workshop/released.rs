@@ -46,7 +46,7 @@ fn replay(rows: &str, count: usize) {
             assert!(link.is_same_language, "{id}: it would play with a warning");
             let mut run = link.load(&program(&link.source)).expect(id);
             while run.replay().is_some() {}
-            let found = violation(&*run).map_or("holding", |(property, _)| property);
+            let found = violation(&run).map_or("holding", |(property, _)| property);
             assert_eq!((&*digest_hex(run.digest()), found), (digest, verdict), "{id}");
             run.link().expect(id)
         };

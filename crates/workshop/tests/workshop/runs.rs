@@ -7,7 +7,7 @@ use kit::session::{LinkError, STEPS_MAX, Session, lesson_of, seal_link, split_li
 use netsplit_workshop::{ASSIGNMENTS, CodeLink, Scenario, check};
 
 /// One second with a crash of S1, past any violation.
-fn second_with_a_crash(id: &str, source: &str) -> Box<dyn Session> {
+fn second_with_a_crash(id: &str, source: &str) -> Box<Session> {
     let mut run = play(id, source, &[], 0);
     run.set_violation_stops(false);
     for (ms, fault) in [(400, NodeFault::Crash), (600, NodeFault::Restart)] {
@@ -18,11 +18,11 @@ fn second_with_a_crash(id: &str, source: &str) -> Box<dyn Session> {
     run
 }
 
-fn counter() -> Box<dyn Session> {
+fn counter() -> Box<Session> {
     second_with_a_crash("counter", &solution("counter", "second.py"))
 }
 
-fn open(link: &str) -> Result<Box<dyn Session>, LinkError> {
+fn open(link: &str) -> Result<Box<Session>, LinkError> {
     let link = CodeLink::read(link)?;
     let mut run = link.load(&program(&link.source))?;
     while run.replay().is_some() {}
@@ -52,15 +52,15 @@ fn digests_are_as_recorded() {
 #[test]
 fn rewinding_and_looking_change_no_digest() {
     let mut run = counter();
-    let (end, digest, shown) = (run.status(), run.digest(), look_at(&*run));
+    let (end, digest, shown) = (run.status(), run.digest(), look_at(&run));
     for step in [end.step / 2, 0, end.step - 1, 7] {
         run.seek(step);
         assert_ne!(run.digest(), digest);
-        look_at(&*run);
+        look_at(&run);
         run.advance(end.now, STEPS_MAX);
         assert_eq!(run.digest(), digest, "from step {step}");
     }
-    assert_eq!(look_at(&*run), shown);
+    assert_eq!(look_at(&run), shown);
 }
 
 #[test]
@@ -106,10 +106,10 @@ fn a_shrunk_failure_plays_to_the_same_violation_and_a_mended_program_survives_it
     assert!(failure.scenario.acts.len() <= 8, "{failure:?}");
     let again = |source: &str| failure.scenario.play(assignment(id), &program(source));
     let run = again(assignment(id).starter);
-    assert_eq!(violation(&*run), Some(("unique", failure.why.clone())));
+    assert_eq!(violation(&run), Some(("unique", failure.why.clone())));
     let shared = open(&run.link().unwrap()).unwrap();
-    assert_eq!(violation(&*shared), violation(&*run));
-    assert_eq!(violation(&*again(&solution(id, "reference.py"))), None);
+    assert_eq!(violation(&shared), violation(&run));
+    assert_eq!(violation(&again(&solution(id, "reference.py"))), None);
 }
 
 #[test]
@@ -119,7 +119,7 @@ fn a_failure_that_needed_aimed_faults_plays_as_well() {
     let failure = checker("paxos", &wrong.source).failure(wrong.seed.unwrap());
     let failure = failure.unwrap().unwrap();
     let run = (failure.scenario).play(assignment("paxos"), &program(&wrong.source));
-    assert_eq!(violation(&*run), Some(("agreement", failure.why)));
+    assert_eq!(violation(&run), Some(("agreement", failure.why)));
 }
 
 #[test]
@@ -134,14 +134,14 @@ fn a_scenario_keeps_all_acts_but_those_on_messages() {
     let source = assignment("exactly-once").starter;
     let pause = Input::node(NodeId(0), NodeFault::Pause);
     let mut run = play("exactly-once", source, &[(11, pause.clone())], 12);
-    let (whole, is_partial) = Scenario::of(&*run);
+    let (whole, is_partial) = Scenario::of(&run);
     assert_eq!(whole.acts, [(Micros::from_ms(11), pause)]);
     assert!(!is_partial && whole.is_busy);
     let again = whole.play(assignment("exactly-once"), &program(source));
     assert_eq!(again.digest(), run.digest());
     let drop = Input::Message(MessageId(0), MessageFault::Drop);
     run.inject(drop).unwrap();
-    assert_eq!(Scenario::of(&*run), (whole, true));
+    assert_eq!(Scenario::of(&run), (whole, true));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use kit::session::{STEPS_MAX, Session};
 use netsplit_workshop::trace::Step;
 use netsplit_workshop::{CodeLink, Scenario, Trace};
 
-fn traced(source: &str, run: &dyn Session) -> Trace {
+fn traced(source: &str, run: &Session) -> Trace {
     let mut trace = Trace::new(&program(source));
     trace.follow(run);
     trace
@@ -19,10 +19,10 @@ fn sides_of(id: &str, source: &str, first_seed: u64) -> Vec<String> {
     let checker = checker(id, source);
     let seed = (first_seed..500).find(|seed| checker.fails(*seed).unwrap());
     let failure = checker.failure(seed.unwrap()).unwrap().unwrap();
-    rendered_sides(source, &*failure.scenario.play(assignment(id), &program(source)))
+    rendered_sides(source, &failure.scenario.play(assignment(id), &program(source)))
 }
 
-fn rendered_sides(source: &str, run: &dyn Session) -> Vec<String> {
+fn rendered_sides(source: &str, run: &Session) -> Vec<String> {
     let trace = traced(source, run);
     let texts = trace.sides().into_iter().map(|side| render(&trace, &side.steps));
     texts.collect()
@@ -57,23 +57,23 @@ fn a_trace_follows_a_run_back_and_forth_and_into_a_branch() {
     let source = solution("exactly-once", "reference.py");
     let mut run = play("exactly-once", &source, &[], 600);
     let (mut trace, end) = (Trace::new(&program(&source)), run.status().step);
-    assert!(!trace.follow_for(&*run, 10));
-    trace.follow(&*run);
+    assert!(!trace.follow_for(&run, 10));
+    trace.follow(&run);
     let all = render(&trace, trace.steps());
     let last = trace.steps().last().unwrap().clone();
 
     run.seek(last.number - 1);
-    assert!(trace.follow_for(&*run, 0), "a rewind plays nothing");
+    assert!(trace.follow_for(&run, 0), "a rewind plays nothing");
     assert!(trace.step(last.number).is_none());
     run.seek(end);
-    assert!(trace.follow_for(&*run, 0));
+    assert!(trace.follow_for(&run, 0));
     assert_eq!(render(&trace, trace.steps()), all);
 
     run.seek(end / 2);
     run.inject(crash(0)[0].1.clone()).unwrap();
     run.advance(Micros::from_ms(600), STEPS_MAX);
-    trace.follow(&*run);
-    let fresh = traced(&source, &*run);
+    trace.follow(&run);
+    let fresh = traced(&source, &run);
     assert_eq!(render(&trace, trace.steps()), render(&fresh, fresh.steps()));
     assert_eq!(trace.steps().last().unwrap().number, end / 2 + 1);
 }
@@ -109,7 +109,7 @@ fn each_leader_is_shown_with_its_votes_and_their_senders() {
     let link = CodeLink::read(include_str!("../vote-in-memory.txt").trim()).unwrap();
     let mut run = link.load(&program(&link.source)).unwrap();
     while run.replay().is_some() {}
-    let sides = rendered_sides(&link.source, &*run);
+    let sides = rendered_sides(&link.source, &run);
     assert_eq!(sides.len(), 2);
     for side in &sides {
         for part in [" gets vote(", " sends vote(", " gets ask("] {
@@ -179,7 +179,7 @@ def on_message(src, msg):
 #[test]
 fn every_effect_has_its_line() {
     let run = play("exactly-once", LINES, &crash(60), 65);
-    let (trace, x) = (traced(LINES, &*run), "x".repeat(40));
+    let (trace, x) = (traced(LINES, &run), "x".repeat(40));
     let request = &trace.steps()[1].delivery().unwrap().text;
     let expected = format!(
         "\
@@ -232,7 +232,7 @@ fn a_long_value_is_told_by_what_differs() {
             "PAD = {pad}\nclass Box:\n def __init__(self, pad, count): self.pad, self.count = pad, count\n\
              def on_start():\n node.v = {before}\n {change}\n"
         );
-        let trace = traced(&source, &*play("exactly-once", &source, &[], 1));
+        let trace = traced(&source, &play("exactly-once", &source, &[], 1));
         let (last, line) = trace.steps()[0].changes().last().unwrap();
         assert_eq!((&*last.words(Lang::En), line), (expected, Some(6)));
     }
@@ -248,8 +248,8 @@ def on_request(req):
     print(id([]))
 ";
     let run = play("exactly-once", source, &[], 60);
-    let trace = traced(source, &*run);
-    let (text, printed) = (render(&trace, trace.steps()), printed(&*run));
+    let trace = traced(source, &run);
+    let (text, printed) = (render(&trace, trace.steps()), printed(&run));
     let ending = format!("  - node.count: 0 → 1\n  - print: {}\n", printed[0]);
     assert!(text.starts_with("S1 starts\n  2 node.count = 0\n"), "{text}");
     assert!(text.ends_with(&ending), "{text}");
@@ -258,7 +258,7 @@ def on_request(req):
 #[test]
 fn an_error_follows_what_its_handler_did_before_it() {
     let source = "def on_request(req):\n node.a = '\\x1b'\n print('\\x1b\\u202e!')\n reply(req)\n 1 / 0\n";
-    let trace = traced(source, &*play("exactly-once", source, &[], 60));
+    let trace = traced(source, &play("exactly-once", source, &[], 60));
     let sides = trace.sides();
     let text = render(&trace, &sides[0].steps);
     let effects = "\n  2 node.a = '\\x1b'\n  3 print:   !\n  5 S1, line 5: ZeroDivisionError";
@@ -273,7 +273,7 @@ fn a_link_of_the_released_language_has_changes_without_lines() {
     let link = scenario.play(assignment("exactly-once"), &old).link().unwrap();
     let mut run = CodeLink::read(&link).unwrap().load(&program(LINES)).unwrap();
     while run.replay().is_some() {}
-    let trace = traced(LINES, &*run);
+    let trace = traced(LINES, &run);
     let text = render(&trace, trace.steps());
     assert!(text.contains("\n  - disk.log[0:] added: "), "{text}");
 }

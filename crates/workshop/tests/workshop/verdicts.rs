@@ -23,12 +23,12 @@ fn shared_failure(id: &str, name: &str) -> Failure {
     let failure = checker(id, &wrong.source).failure(wrong.seed.unwrap());
     let (failure, program) = (failure.unwrap().unwrap(), program(&wrong.source));
     let run = failure.scenario.play(assignment(id), &program);
-    assert_eq!(violation(&*run).unwrap().1, failure.why);
+    assert_eq!(violation(&run).unwrap().1, failure.why);
     let link = CodeLink::read(&run.link().unwrap()).unwrap();
     let mut opened = link.load(&program).unwrap();
     while opened.replay().is_some() {}
-    assert_eq!((opened.digest(), violation(&*opened)), (run.digest(), violation(&*run)));
-    let (again, _) = Scenario::of(&*opened);
+    assert_eq!((opened.digest(), violation(&opened)), (run.digest(), violation(&run)));
+    let (again, _) = Scenario::of(&opened);
     let world = |it: &Scenario| (it.servers, it.is_unlucky);
     assert_eq!(world(&again), world(&failure.scenario));
     failure
@@ -50,7 +50,7 @@ fn a_failure_on_five_servers_is_shared_and_drawn() {
     let scenario = shared_failure("paxos", "promises-counted-twice").scenario;
     assert_eq!(scenario.servers, Some(5));
     let run = scenario.play(assignment("paxos"), &program(&solution("paxos", "reference.py")));
-    let shown = look_at(&*run);
+    let shown = look_at(&run);
     assert!(shown.contains("S5") && shown.contains("C3") && !shown.contains("C4"));
 }
 
@@ -145,7 +145,7 @@ fn a_program_is_told_which_announcement_it_omits() {
 #[test]
 fn the_role_of_leader_may_have_capitals() {
     let source = edited("election", "= \"leader\"", "= \"Leader\"");
-    assert_eq!(violation(&*play("election", &source, &[], 6_600)), None);
+    assert_eq!(violation(&play("election", &source, &[], 6_600)), None);
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn a_leader_that_missed_a_later_term_is_named() {
     scenario.acts = vec![(Micros::from_ms(1), Input::node(NodeId(1), NodeFault::Crash))];
     scenario.until = Micros::from_s(7);
     let run = scenario.play(assignment("election"), &program(source));
-    let why = violation(&*run).unwrap().1.en;
+    let why = violation(&run).unwrap().1.en;
     assert!(why.contains("S1 still takes itself for the leader of term 1. S2 won"), "{why}");
 }
 

@@ -1,7 +1,7 @@
 //! Answers that are known from the literature, or from working the cases out by hand.
 
 use engine::sim::{InFlight, Input, MessageFault, Micros, NodeId, Payload, World};
-use kit::session::{Lesson, Params, Session, Teaching, Without};
+use kit::session::{Lesson, Params, Teaching, Without};
 use kit::{Setting, ask, given};
 use lesson_cache::CacheLesson as This;
 use lesson_cache::protocol::{CACHE, DATABASE, LookAside, Message, Node, Reply, Request, Timer};

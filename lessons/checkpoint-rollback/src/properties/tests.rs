@@ -10,7 +10,7 @@ use engine::explore::{Bounds, Budgets};
 use engine::i18n::Lang;
 use engine::sim::{DiskFault, Input, NodeFault, NodeId};
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{ExploreAsk, LinearVerdict, Run, Session, explore_link, linearity};
+use kit::session::{ExploreAsk, LinearVerdict, Session, explore_link, linearity};
 use testkit::requests_read_back;
 
 // The values of the parameter `mode`.
@@ -20,16 +20,16 @@ const WAL_MODE: i64 = 2;
 
 const WAL: &[Setting] = given!["mode" = "wal"];
 
-fn played(settings: &[Setting], script: &str, seed: u64) -> Run<This> {
+fn played(settings: &[Setting], script: &str, seed: u64) -> Session {
     let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings).unwrap();
-    let mut run = Run::new(params, seed).unwrap().started();
+    let mut run = Session::new::<This>(params, seed).unwrap().started();
     let script = parse(&script.replace("; ", "\n"), &NamesOf(&run)).unwrap();
     play(&mut run, &script).unwrap();
     run
 }
 
 /// The ids of the properties of this kind whose monitors have hit.
-fn hits(run: &Run<This>, kind: Kind) -> Vec<&'static str> {
+fn hits(run: &Session, kind: Kind) -> Vec<&'static str> {
     let all = run.properties().into_iter().filter(|view| view.kind == kind);
     all.filter(|view| matches!(view.verdict, Verdict::Violated(..) | Verdict::Witnessed(..)))
         .map(|view| view.id)

@@ -4,7 +4,6 @@
 //! server polls T every 10 s, and its interval allows for a drift of 1 %.
 
 use engine::checks::Verdict;
-use kit::session::Session;
 use kit::{Setting, given};
 use lesson_clock_sync::ClockSyncLesson as This;
 use lesson_clock_sync::protocol::Note;

@@ -6,7 +6,7 @@
 use engine::checks::Verdict;
 use engine::protocols::register::Reply;
 use engine::sim::What;
-use kit::session::{Session, Teaching};
+use kit::session::Teaching;
 use kit::{Setting, given};
 use lesson_consistency::ConsistencyLesson as This;
 use lesson_consistency::protocol::Message;

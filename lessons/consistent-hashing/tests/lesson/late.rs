@@ -2,7 +2,6 @@
 
 use engine::checks::Verdict;
 use kit::Setting;
-use kit::session::Session;
 use lesson_consistent_hashing::HashingLesson as This;
 use lesson_consistent_hashing::protocol::Reply;
 use testkit::{failures, played};

@@ -13,10 +13,10 @@ const IDEA: usize = 0;
 const VIRTUAL_NODES: usize = 2;
 const RANGES: usize = 3;
 
-fn played_to(track: usize, card: &str) -> Box<dyn Session> {
+fn played_to(track: usize, card: &str) -> Box<Session> {
     let mut run = open(&ENTRY, &tracks(&ENTRY)[track], 1);
     loop {
-        let pressed = press(&mut *run).expect("the story has that card");
+        let pressed = press(&mut run).expect("the story has that card");
         assert_eq!(pressed.driven, Driven::Arrived);
         if pressed.id == card {
             return run;
@@ -29,7 +29,7 @@ fn virtual_nodes_spread_the_keys_of_nodes_that_leave() {
     let card = "three-left";
     let run = played_to(VIRTUAL_NODES, card);
     let without = run.without().iter().find(|it| it.card == card).unwrap();
-    let both = without.both(&*run, ENTRY.open).unwrap();
+    let both = without.both(&run, ENTRY.open).unwrap();
     for (run, most) in both.iter().zip([10, 19]) {
         let expected = format!("fullest node owns {most} of 24 keys");
         assert_eq!(run.outcome(card, Lang::En), expected);
@@ -52,7 +52,7 @@ fn neighbouring_keys_are_on_one_node_by_range_and_on_three_on_a_ring() {
     let card = "neighbours";
     let run = played_to(RANGES, card);
     let without = run.without().iter().find(|it| it.card == card).unwrap();
-    let outcomes = without.both(&*run, ENTRY.open).unwrap().map(|run| run.outcome(card, Lang::En));
+    let outcomes = without.both(&run, ENTRY.open).unwrap().map(|run| run.outcome(card, Lang::En));
     assert_eq!(outcomes, ["k5 to k7 are on S2 alone", "k5 to k7 are on 3 nodes"]);
 }
 

@@ -9,10 +9,10 @@ use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Piece;
-use kit::session::{Lesson, LinearVerdict, Params, Run, Session, linearity};
+use kit::session::{Lesson, LinearVerdict, Params, Session, linearity};
 use kit::{Setting, given};
 
-fn played(settings: &[Setting], script: &str) -> Run<This> {
+fn played(settings: &[Setting], script: &str) -> Session {
     testkit::played::<This>(settings, 1, script).run
 }
 

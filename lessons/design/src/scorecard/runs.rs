@@ -10,7 +10,7 @@ use crate::state::ShopWorld;
 use engine::sim::{Input, Micros, Schedule, World};
 use kit::entry::Opening;
 use kit::session::script::{Entry, Script};
-use kit::session::{Lesson, Params, Playable, Session};
+use kit::session::{Lesson, Params, Session};
 
 /// A run of a shop, with all that is done to it.
 #[derive(Clone, Debug, PartialEq)]
@@ -49,7 +49,7 @@ impl Trial {
     }
 
     /// A session's run up to its present moment.
-    pub fn of_run(run: &dyn Session) -> Self {
+    pub fn of_run(run: &Session) -> Self {
         let status = run.status();
         Self {
             params: run.params().clone(),
@@ -100,7 +100,7 @@ impl Trial {
     }
 
     /// The same run as a session at its end. The stage labels the messages of the followed request.
-    pub fn session(&self, lesson: &Opening, followed: Option<u32>) -> Option<Box<dyn Session>> {
+    pub fn session(&self, lesson: &Opening, followed: Option<u32>) -> Option<Box<Session>> {
         const NO_REQUEST: u32 = 0;
         let params = self.params.with(&PARAMS, "follow", followed.unwrap_or(NO_REQUEST).into()).ok()?;
         let mut run = (lesson.open)(params, self.seed).ok()?;
@@ -120,7 +120,7 @@ impl Trial {
 
 impl Choices {
     /// A new run of this design, in which any lost order is a violation.
-    pub fn strict_run(self, lesson: &Opening) -> Option<Box<dyn Session>> {
+    pub fn strict_run(self, lesson: &Opening) -> Option<Box<Session>> {
         (lesson.open)(self.params().with(&PARAMS, "strict", 1).ok()?, super::SEED).ok()
     }
 }

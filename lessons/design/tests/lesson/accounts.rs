@@ -59,7 +59,7 @@ fn the_search_makes_the_winning_design_lose_an_order() {
     let report = (ENTRY.hunt)(&link, &ask, &mut |_| true).unwrap();
     let HuntEnd::Found(find) = report.end else { panic!("{report:?}") };
     let found = (OPENING.open_link)(&find.link.unwrap()).unwrap();
-    let trial = Trial::of_run(&*found);
+    let trial = Trial::of_run(&found);
     let cell = trial.cell();
     println!("run {}: {} acts: {:?}", report.runs, find.acts, trial.account(&cell));
     assert!(cell.lost > 0 && matches!(cell.reason, Some(Reason::NotCopied | Reason::SplitBrain)), "{:?}", cell.reason);
@@ -73,7 +73,7 @@ fn the_search_makes_the_winning_design_lose_an_order() {
 }
 
 /// Whether a lamp on the stage shows a missed target.
-fn is_red(run: &dyn Session) -> bool {
+fn is_red(run: &Session) -> bool {
     run.staging(Micros::ZERO, None, Lang::En).lamps.iter().any(|lamp| lamp.is_lit == Some(false))
 }
 
@@ -83,10 +83,10 @@ fn a_run_ends_red_if_it_failed_and_so_does_its_account() {
         let trial = Trial::of(design(level, changes), incident, SEED);
         let cell = trial.cell();
         let mut run = trial.session(&OPENING, cell.request).unwrap();
-        assert_eq!(is_red(&*run), cell.reason.is_some(), "{level} {changes} {incident:?}");
+        assert_eq!(is_red(&run), cell.reason.is_some(), "{level} {changes} {incident:?}");
         if cell.reason.is_some() {
             run.seek(trial.account(&cell).sentences.last().unwrap().step);
-            assert!(is_red(&*run), "{level} {changes} {incident:?}");
+            assert!(is_red(&run), "{level} {changes} {incident:?}");
         }
     }
 }

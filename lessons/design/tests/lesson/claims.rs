@@ -2,7 +2,6 @@
 //! Also tests the two corrections to the backup in edition 2.
 
 use engine::checks::Verdict;
-use kit::session::Session;
 use kit::{Setting, given};
 use lesson_design::DesignLesson as This;
 

@@ -1,7 +1,6 @@
 //! What a lost disk or a full node breaks, and that the verdict then names the cause.
 
 use engine::checks::Verdict;
-use kit::session::Session;
 use kit::{Setting, given};
 use lesson_hdfs::HdfsLesson as This;
 

@@ -3,7 +3,7 @@
 use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::sim::What;
-use kit::session::{Session, Wording};
+use kit::session::Wording;
 use lesson_isolation::IsolationLesson as This;
 use lesson_isolation::protocol::{Answer, DB, Key, Note};
 use testkit::scenarios::{check_scenarios, lines, list, settings};

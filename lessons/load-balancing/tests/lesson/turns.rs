@@ -3,7 +3,7 @@
 use engine::checks::Verdict;
 use engine::sim::{Micros, NodeId, World};
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{Lesson, Params, Run, Session};
+use kit::session::{Lesson, Params, Session};
 use kit::{Setting, ask, given, sent};
 use lesson_load_balancing::BalancingLesson as This;
 use lesson_load_balancing::protocol::{Ask, Message};
@@ -16,7 +16,7 @@ fn params(settings: &[Setting]) -> Params {
 
 /// The properties that a script violates, and those that it leaves unclaimed.
 fn verdicts(settings: &[Setting], script: &str) -> [Vec<&'static str>; 2] {
-    let mut run = Run::<This>::new(params(settings), 1).unwrap().started();
+    let mut run = Session::new::<This>(params(settings), 1).unwrap().started();
     run.set_questions(false);
     run.set_violation_stops(false);
     let script = parse(script, &NamesOf(&run)).unwrap();

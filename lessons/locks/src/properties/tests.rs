@@ -9,10 +9,10 @@ use engine::i18n::Lang;
 use engine::sim::{Micros, What};
 use kit::Setting;
 use kit::session::words::{Act, NamesOf, parse};
-use kit::session::{LinearVerdict, Run, Session, Teaching, linearity};
+use kit::session::{LinearVerdict, Session, Teaching, linearity};
 use testkit::requests_read_back;
 
-fn played(settings: &[Setting], script: &str) -> Run<This> {
+fn played(settings: &[Setting], script: &str) -> Session {
     testkit::played::<This>(settings, 1, script).run
 }
 
@@ -20,12 +20,12 @@ fn solution(id: &str) -> &'static str {
     This::tasks().iter().find(|task| task.id == id).unwrap().solution
 }
 
-fn violated(run: &Run<This>) -> Vec<&'static str> {
+fn violated(run: &Session) -> Vec<&'static str> {
     let views = run.properties().into_iter();
     views.filter(|view| matches!(view.verdict, Verdict::Violated(..))).map(|view| view.id).collect()
 }
 
-fn has_occurred(run: &Run<This>, id: &str) -> bool {
+fn has_occurred(run: &Session, id: &str) -> bool {
     let view = run.properties().into_iter().find(|view| view.id == id);
     matches!(view.unwrap().verdict, Verdict::Witnessed(..))
 }

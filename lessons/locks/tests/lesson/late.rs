@@ -1,7 +1,6 @@
 //! Messages that arrive after a wipe, or after their sender's next job.
 
 use engine::checks::Verdict;
-use kit::session::Session;
 use kit::{Setting, given};
 use lesson_locks::LocksLesson as This;
 use lesson_locks::protocol::Note;

@@ -6,7 +6,7 @@ use crate::setup::{MODE_BACKUP, MODE_COUNTERS};
 use engine::checks::{Verdict, Watch};
 use engine::sim::{DiskFault, Input, Latency, LinkSettings, Micros, NodeFault, NodeId, Schedule, WorldConfig};
 use kit::ask;
-use kit::session::{Lesson, Params, Run, Session};
+use kit::session::{Lesson, Params, Session};
 use testkit::{ids, watched};
 
 const B1: NodeId = NodeId(0);
@@ -182,7 +182,7 @@ fn money_is_conserved_unless_a_disk_loses_a_payment() {
 /// The number of steps in a run in which each bank has a request every second, after these acts.
 fn steps_of_a_long_run(mode: i64, first: &[Input]) -> u32 {
     let params = Params::defaults(ClocksLesson::PARAMS).with(ClocksLesson::PARAMS, "mode", mode);
-    let mut run = Run::<ClocksLesson>::new(params.expect("a mode"), 1).expect("valid");
+    let mut run = Session::new::<ClocksLesson>(params.expect("a mode"), 1).expect("valid");
     run.set_questions(false);
     for input in first {
         run.advance(run.status().now + Micros::from_ms(200), u32::MAX);

@@ -2,7 +2,6 @@
 
 use engine::checks::Verdict;
 use engine::sim::NodeId;
-use kit::session::Session;
 use lesson_monitoring::MonitoringLesson as This;
 use lesson_monitoring::protocol::{Alert, Note};
 use testkit::played;

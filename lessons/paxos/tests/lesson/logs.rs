@@ -16,7 +16,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const ONE_VALUE: i64 = 0;
 const MANY_VALUES: i64 = 1;
 
-fn open(settings: &[(&'static str, i64)], seed: u64) -> Box<dyn Session> {
+fn open(settings: &[(&'static str, i64)], seed: u64) -> Box<Session> {
     let params = Params::defaults(ENTRY.params).with_each(ENTRY.params, settings);
     let mut run = (ENTRY.open)(params.expect("they are allowed"), seed).expect("it opens");
     run.set_questions(false);
@@ -58,7 +58,7 @@ fn assert_shows(table: &LogTable, world: &World<Paxos>) {
 }
 
 /// A run with lost messages, partitions and crashes. With odd seeds, the roles are on separate machines.
-fn random_run(seed: u64) -> Box<dyn Session> {
+fn random_run(seed: u64) -> Box<Session> {
     let settings = [
         ("mode", MANY_VALUES),
         ("nodes", [3, 5, 7][seed as usize % 3]),
@@ -96,7 +96,7 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
                 None => assert!(world.step(&mut Vec::new())),
             }
             run.seek(step + 1);
-            let table = reader.read(&*run, AUTOMATIC_START, COLUMNS, Lang::En).expect("it has logs");
+            let table = reader.read(&run, AUTOMATIC_START, COLUMNS, Lang::En).expect("it has logs");
             assert_shows(&table, &world);
             for (id, slot) in world.ids().zip(world.slots()) {
                 votes_cast.extend(slot.disk.votes.iter().map(|(instance, it)| (id, *instance, it.ballot)));
@@ -116,6 +116,6 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
 
 #[test]
 fn only_many_values_have_a_table_and_it_is_closed_at_first() {
-    let is_open = |mode| LogReader::about(&*open(&[("mode", mode)], 1)).map(|(_, is_open)| is_open);
+    let is_open = |mode| LogReader::about(&open(&[("mode", mode)], 1)).map(|(_, is_open)| is_open);
     assert_eq!([ONE_VALUE, MANY_VALUES].map(is_open), [None, Some(false)]);
 }

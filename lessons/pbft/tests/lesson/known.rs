@@ -4,7 +4,7 @@ use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::sim::{Micros, What};
 use kit::given;
-use kit::session::{Lesson, Params, Playable, Session, Teaching};
+use kit::session::{Lesson, Params, Session, Teaching};
 use lesson_pbft::PbftLesson as This;
 use lesson_pbft::protocol::Message;
 use testkit::played;
@@ -60,7 +60,7 @@ fn a_second_faulty_replica_ends_the_claim_even_after_the_first_is_honest_again()
 #[test]
 fn the_task_of_two_views_says_why_forwarded_commits_do_not_count() {
     let run = played::<This>(&[], 1, include_str!("../../scripts/views.tempting.txt")).run;
-    let second = (&run as &dyn Session).conditions("views", Lang::En).remove(1);
+    let second = (&run as &Session).conditions("views", Lang::En).remove(1);
     assert!(!second.is_met);
     assert!(second.words.contains("R4 is in view 1, but used forwarded commits of view 0"), "{}", second.words);
 }

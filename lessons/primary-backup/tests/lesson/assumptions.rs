@@ -1,7 +1,6 @@
 //! Runs that break an assumption. The verdict withdraws the claim, and says that the promise was broken.
 
 use engine::checks::Verdict;
-use kit::session::Session;
 use kit::{Setting, given};
 use lesson_primary_backup::PrimaryBackupLesson as This;
 

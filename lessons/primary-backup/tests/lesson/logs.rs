@@ -13,7 +13,7 @@ use lesson_primary_backup::protocol::{Record, Store};
 use lesson_primary_backup::{ENTRY, PrimaryBackupLesson};
 
 /// A pair or a chain, whose servers are cut off or crash in turn.
-fn random_run(seed: u64) -> Box<dyn Session> {
+fn random_run(seed: u64) -> Box<Session> {
     let servers = [2, 3, 5][seed as usize % 3];
     // Options are given by index. The seeds mix both modes, both ways to catch up, and runs with a witness.
     let (wait_for_all, wait_for_none) = (0, 2);
@@ -88,7 +88,7 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
     let mut overwritten = 0;
     for seed in 0..8 {
         let mut run = random_run(seed);
-        assert!(LogReader::about(&*run).is_some_and(|(_, is_open)| !is_open));
+        assert!(LogReader::about(&run).is_some_and(|(_, is_open)| !is_open));
         let (script, mut reader) = (run.script(), LogReader::default());
         let mut world =
             World::new(PrimaryBackupLesson::protocol(run.params()), PrimaryBackupLesson::config(run.params(), seed));
@@ -105,7 +105,7 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
                 lost.extend(gone.map(|(position, it)| ((id, position as u64 + 1), it)));
             }
             run.seek(step + 1);
-            let table = reader.read(&*run, AUTOMATIC_START, COLUMNS, Lang::En).expect("it has logs");
+            let table = reader.read(&run, AUTOMATIC_START, COLUMNS, Lang::En).expect("it has logs");
             assert_shows(&table, &world);
             for (id, old) in &table.overwritten {
                 let was_lost = lost.iter().any(|(at, it)| *at == (*id, old.index) && shows(old, it));

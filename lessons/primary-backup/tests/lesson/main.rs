@@ -9,7 +9,7 @@ testkit::lesson_tests!(lesson_primary_backup::ENTRY, lacks {}; history_judge);
 #[test]
 fn no_plate_says_that_all_have_a_write_which_a_backup_lacks() {
     use engine::{i18n::Lang, sim::Micros};
-    use kit::{scene::Piece, session::Session};
+    use kit::scene::Piece;
     use lesson_primary_backup::PrimaryBackupLesson;
     let states = |servers, wait, fault: &str| {
         let script = format!("1s request C1 put x 1; {fault} 1500ms request C1 put x 2; 1800ms end");

@@ -1,7 +1,6 @@
 //! What is claimed after a lost disk, and when a write takes effect twice.
 
 use engine::checks::{Kind, Verdict};
-use kit::session::Session;
 use lesson_quorum_replication::QuorumReplicationLesson as This;
 use lesson_quorum_replication::protocol::Reply;
 use testkit::played;

@@ -11,7 +11,7 @@ use kit::session::{Lesson, LogReader, LogTable, Params, Session};
 use lesson_raft::protocol::Raft;
 use lesson_raft::{ENTRY, RaftLesson};
 
-fn open(settings: &[(&'static str, i64)], seed: u64) -> Box<dyn Session> {
+fn open(settings: &[(&'static str, i64)], seed: u64) -> Box<Session> {
     let params = Params::defaults(ENTRY.params).with_each(ENTRY.params, settings);
     let mut run = (ENTRY.open)(params.expect("they are allowed"), seed).expect("it opens");
     run.set_questions(false);
@@ -54,7 +54,7 @@ fn assert_shows(table: &LogTable, world: &World<Raft>) {
 }
 
 /// A run with partitions, and with crashes of S1. Odd seeds take snapshots.
-fn random_run(seed: u64) -> Box<dyn Session> {
+fn random_run(seed: u64) -> Box<Session> {
     let server_count = [3, 5, 9][seed as usize % 3];
     let snapshot_after = if seed % 2 == 1 { 9 } else { 0 };
     let settings =
@@ -87,7 +87,7 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
                 None => assert!(world.step(&mut Vec::new())),
             }
             run.seek(step + 1);
-            let table = reader.read(&*run, AUTOMATIC_START, COLUMNS, Lang::En).expect("Raft has logs");
+            let table = reader.read(&run, AUTOMATIC_START, COLUMNS, Lang::En).expect("Raft has logs");
             assert_shows(&table, &world);
             for (id, slot) in world.ids().zip(world.slots()) {
                 held.extend(slot.disk.log.numbered().map(|(index, it)| (id, index, it.term)));
@@ -108,7 +108,7 @@ fn the_table_shows_the_real_logs_at_every_step_of_random_runs() {
 fn any_stretch_of_nine_logs_of_a_thousand_entries_can_be_read() {
     let mut run = open(&[("nodes", 9), ("clients", 3), ("write_every_ms", 50)], 1);
     run.advance(Micros::from_s(40), u32::MAX);
-    let read = |first| LogReader::default().read(&*run, first, 6, Lang::En).expect("Raft has logs");
+    let read = |first| LogReader::default().read(&run, first, 6, Lang::En).expect("Raft has logs");
     assert!(read(None).columns.start > 1_000, "{:?}", read(None).columns);
     assert_eq!(read(Some(u64::MAX)), read(None));
     let middle = read(Some(500));

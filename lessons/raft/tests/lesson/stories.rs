@@ -21,10 +21,10 @@ fn assert_story(track: usize, answers: [usize; 2], outcomes: [&str; 2]) {
         let frame_us = if seed % 4 == 1 { FRAME_US } else { 50_000 };
         let mut run = open(&ENTRY, &tracks(&ENTRY)[track], seed);
         let (mut right, mut ended) = (Vec::new(), Vec::new());
-        while let Some(mut drive) = Drive::begin_unwatched(&*run) {
+        while let Some(mut drive) = Drive::begin_unwatched(&run) {
             let card = run.story()[drive.step().expect("it goes to a card")].id;
             for frame in 0.. {
-                match drive.frame(&mut *run, frame_us) {
+                match drive.frame(&mut run, frame_us) {
                     Driven::Going if frame < 2_000 => {}
                     Driven::Question => right.extend(run.answer(0).map(|it| it.right)),
                     Driven::Arrived => break,
@@ -32,7 +32,7 @@ fn assert_story(track: usize, answers: [usize; 2], outcomes: [&str; 2]) {
                 }
             }
             for without in run.without().iter().filter(|it| it.card == card) {
-                for replay in without.both(&*run, ENTRY.open).expect("both open") {
+                for replay in without.both(&run, ENTRY.open).expect("both open") {
                     assert!(replay.tasks().iter().all(|task| !task.fits));
                     ended.push(replay.outcome(card, Lang::En));
                 }

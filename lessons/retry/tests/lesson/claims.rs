@@ -1,7 +1,6 @@
 //! The bounds on retries are claimed only where the safeguards can keep them.
 
 use engine::checks::Verdict;
-use kit::session::Session;
 use kit::{Setting, given};
 use lesson_retry::RetryLesson as This;
 

@@ -12,9 +12,9 @@ fn the_breaker_closes_within_ten_seconds_except_in_the_first_edition() {
         let params = Params::defaults(ENTRY.params).with_each(ENTRY.params, &settings);
         let mut run = (ENTRY.open)(params.unwrap(), 1).unwrap();
         let script = "1s crash 1\n4s restart 1\n4s skew C1 -60s\n10s end";
-        let script = parse(script, &NamesOf(&*run)).unwrap();
-        play(&mut *run, &script).unwrap();
-        let mut notes = (0..run.record_count()).filter_map(|id| note_values(&*run, engine::sim::RecordId(id)));
+        let script = parse(script, &NamesOf(&run)).unwrap();
+        play(&mut run, &script).unwrap();
+        let mut notes = (0..run.record_count()).filter_map(|id| note_values(&run, engine::sim::RecordId(id)));
         assert_eq!(notes.any(|(name, _)| name == "breaker-closed"), expect);
     }
 }

@@ -16,11 +16,11 @@ fn params() -> Params {
 fn all_twenty_pay_with_jitter_and_eight_fail_without() {
     for seed in 1..=29 {
         let mut run = open(&ENTRY, &params(), seed);
-        while let Some(pressed) = press(&mut *run) {
+        while let Some(pressed) = press(&mut run) {
             assert_eq!(pressed.driven, Driven::Arrived, "seed {seed}");
         }
         let replay = run.without().iter().find(|it| it.card == "all-paid");
-        let both = replay.expect("the last card has one").both(&*run, ENTRY.open).expect("both open");
+        let both = replay.expect("the last card has one").both(&run, ENTRY.open).expect("both open");
         let [with, without] = both.map(|run| {
             assert!(run.tasks().iter().all(|task| !task.fits));
             let outcome = run.outcome("all-paid", Lang::En);

@@ -20,7 +20,7 @@ fn stories_and_solved_tasks_fit_a_phone() {
 #[test]
 fn two_payments_do_not_look_like_a_double_charge() {
     use engine::{i18n::Lang, sim::Micros};
-    use kit::{scene::Piece, session::Session};
+    use kit::scene::Piece;
     let script = "0s latency all fixed 20ms; 10ms request C1 pay 5; 1s request C1 pay 5; 2s end";
     let run = testkit::played::<lesson_retry::RetryLesson>(&[("clients", 1), ("ask_every_ms", 0)], 1, script).run;
     let plates = run.staging(Micros::ZERO, None, Lang::En).plates;

@@ -13,8 +13,8 @@ fn why(faults: &str, lang: Lang) -> String {
     let params = Params::defaults(opening.params).with(opening.params, "variant", no_key);
     let mut run = (opening.open)(params.unwrap(), 1).unwrap();
     let script = format!("0s latency all fixed 20ms\n10ms request C1 pay 5\n{faults}\n2s end");
-    let script = parse(&script, &NamesOf(&*run)).unwrap();
-    play(&mut *run, &script).unwrap();
+    let script = parse(&script, &NamesOf(&run)).unwrap();
+    play(&mut run, &script).unwrap();
     let broken = run.properties().into_iter().find_map(|view| match view.verdict {
         Verdict::Violated(mark, _) => Some(mark.record),
         _ => None,

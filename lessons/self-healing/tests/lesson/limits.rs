@@ -2,7 +2,6 @@
 
 use engine::checks::Verdict;
 use kit::Setting;
-use kit::session::Session;
 use lesson_self_healing::SelfHealingLesson;
 
 const PROBES: Setting = ("mode", 1);

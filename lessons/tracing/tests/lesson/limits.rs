@@ -2,7 +2,6 @@
 
 use engine::checks::Verdict;
 use kit::Setting;
-use kit::session::Session;
 use lesson_tracing::TracingLesson;
 use lesson_tracing::protocol::USER;
 

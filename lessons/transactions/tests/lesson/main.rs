@@ -8,7 +8,7 @@ testkit::lesson_tests!(lesson_transactions::ENTRY, lacks {}; history_judge);
 #[test]
 fn a_forgotten_vote_still_counts_and_the_stage_names_the_total_of_the_alarm() {
     use engine::{i18n::Lang, sim::Micros};
-    use kit::{scene::Piece, session::Session};
+    use kit::scene::Piece;
     use lesson_transactions::TransactionsLesson as This;
 
     let staged = |acts: &str| {

@@ -4,7 +4,7 @@ use engine::checks::Verdict;
 use engine::explore::random;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{Claims, Lesson, Params, Run, Session};
+use kit::session::{Claims, Lesson, Params, Session};
 use kit::{Setting, given};
 use lesson_voting::VotingLesson as This;
 
@@ -15,7 +15,7 @@ fn params(settings: &[Setting]) -> Params {
 
 /// The properties that are no longer guaranteed after this script, because one of their assumptions has failed.
 fn unclaimed(settings: &[Setting], script: &str) -> Vec<&'static str> {
-    let mut run = Run::<This>::new(params(settings), 1).unwrap().started();
+    let mut run = Session::new::<This>(params(settings), 1).unwrap().started();
     run.set_questions(false);
     let script = parse(script, &NamesOf(&run)).unwrap();
     play(&mut run, &script).unwrap();

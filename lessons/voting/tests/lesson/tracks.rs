@@ -15,7 +15,7 @@ fn voting() -> &'static Entry {
     &lesson_voting::ENTRY
 }
 
-fn open(settings: &[(&str, i64)], seed: u64) -> Box<dyn Session> {
+fn open(settings: &[(&str, i64)], seed: u64) -> Box<Session> {
     let specs = voting().params;
     let params = Params::defaults(specs).with_each(specs, settings);
     let params = params.expect("the lesson has these parameters");
@@ -24,15 +24,15 @@ fn open(settings: &[(&str, i64)], seed: u64) -> Box<dyn Session> {
     run
 }
 
-fn played(settings: &[(&str, i64)], seed: u64, script: &str) -> Box<dyn Session> {
+fn played(settings: &[(&str, i64)], seed: u64, script: &str) -> Box<Session> {
     let mut run = open(settings, seed);
-    let script = parse(script, &NamesOf(&*run)).expect("the script is sound");
-    play(&mut *run, &script).expect("the script can be played");
+    let script = parse(script, &NamesOf(&run)).expect("the script is sound");
+    play(&mut run, &script).expect("the script can be played");
     run
 }
 
 /// The labels of the sets of nodes on the stage.
-fn legend(run: &dyn Session) -> Vec<String> {
+fn legend(run: &Session) -> Vec<String> {
     let sets = run.scene(Micros::ZERO, Lang::En).sets;
     sets.into_iter().map(|set| set.label).collect()
 }
@@ -54,7 +54,7 @@ fn the_stage_shows_where_quorums_meet() {
         300ms cut C2>S1\n300ms cut C2>S2\n300ms cut C2>S3\n310ms request C2 read\n1s end";
     let run = played(&[("mode", QUORUM), ("r", 2), ("w", 3)], 1, apart);
     let expect = ["read quorum: S4 S5", "write quorum: S1 S2 S3", "in both quorums: nobody"];
-    assert_eq!(legend(&*run), expect);
+    assert_eq!(legend(&run), expect);
 }
 
 #[test]
@@ -62,11 +62,11 @@ fn the_generals_begin_with_their_goal_on_their_plates_and_no_mode_with_a_key() {
     let run = played(&[("mode", BYZANTINE)], 1, "1s end");
     let plates = run.staging(engine::sim::Micros::ZERO, None, Lang::En).plates;
     assert_eq!(Vec::from_iter(plates[1].facts.iter().map(|fact| fact.id)), ["goal", "duty", "doubt"]);
-    assert!(legend(&*run).is_empty());
+    assert!(legend(&run).is_empty());
     let run = played(&[("mode", MAJORITY)], 1, "1s end");
-    assert!(legend(&*run).is_empty());
+    assert!(legend(&run).is_empty());
     let run = played(&[("mode", QUORUM)], 1, "1s end");
-    assert!(legend(&*run).is_empty(), "nobody has voted yet");
+    assert!(legend(&run).is_empty(), "nobody has voted yet");
 }
 
 /// How many lies each kind of node offers.
@@ -90,8 +90,8 @@ fn every_lie_that_is_offered_is_told_and_read_back() {
         let node = NodeId(0);
         for choice in run.lies(node) {
             let input = Input::node(node, NodeFault::Lie(choice.lie));
-            let words = describe(&input, &NamesOf(&*run));
-            let script = parse(&format!("1s {words}"), &NamesOf(&*run));
+            let words = describe(&input, &NamesOf(&run));
+            let script = parse(&format!("1s {words}"), &NamesOf(&run));
             let act = &script.expect("what is written can be read").acts[0].act;
             assert_eq!(*act, kit::session::words::Act::Input(input.clone()));
             run.inject(input).expect("any node can lie");
@@ -119,16 +119,16 @@ fn lies_to_each_general_add_up() {
     }
     let script = run.script().0;
     let last = &script.last().expect("two acts").input;
-    let words = describe(last, &NamesOf(&*run));
+    let words = describe(last, &NamesOf(&run));
     assert_eq!(words, "lie G1 2=attack,3=nothing");
 }
 
 #[test]
 fn a_lie_of_another_lesson_is_not_read() {
     let quorum = open(&[("mode", QUORUM)], 1);
-    let error = parse("1s lie S1 silent", &NamesOf(&*quorum)).expect_err("nobody lies here");
+    let error = parse("1s lie S1 silent", &NamesOf(&quorum)).expect_err("nobody lies here");
     assert!(error.wrong.en.contains("silent"), "{error}");
-    let numbered = parse("1s lie S1 3", &NamesOf(&*quorum));
+    let numbered = parse("1s lie S1 3", &NamesOf(&quorum));
     assert!(numbered.is_ok(), "a number is a lie to any lesson");
 }
 

@@ -31,7 +31,7 @@ static STYLE: &str = include_str!("../../../../static/practice.css");
 pub(in crate::ui) struct PracticeParts {
     tab: fn(Props) -> Html,
     /// Draws a run as one node sees it.
-    pub as_node: fn(&dyn Session, NodeId, Lang) -> Html,
+    pub as_node: fn(&Session, NodeId, Lang) -> Html,
 }
 
 pub(in crate::ui) static PRACTICE_SLOT: Slot<PracticeParts> = Slot::new();

@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn picture(view: &View) -> Option<Html> {
     let node = view.player.panels().viewpoint()?;
     let content = match PRACTICE_SLOT.get() {
-        Some(parts) => (parts.as_node)(&**view.player.run().borrow(), node, view.lang),
+        Some(parts) => (parts.as_node)(&view.player.run().borrow(), node, view.lang),
         None => view.loading(&[Chunk::Practice]),
     };
     let label = PlayStrings::of(view.lang).see_as;

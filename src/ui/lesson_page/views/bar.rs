@@ -24,7 +24,7 @@ pub fn picker(view: &View) -> Option<Html> {
     Some(html! {
         <>
             <div class="picker__parts">{ for tabs(lesson, view.lang).into_iter().map(|tab| button(tab.label, Command::ShowTab(tab.id))) }</div>
-            { tracks_row_in(view.player.course().map(AsRef::as_ref), view.lang, &**view.player.run().borrow(), &view.on.command) }
+            { tracks_row_in(view.player.course().map(AsRef::as_ref), view.lang, &view.player.run().borrow(), &view.on.command) }
             <ol class="picker__cards" aria-label={view.strings.story}>{ for cards }</ol>
         </>
     })

@@ -11,7 +11,6 @@ use crate::ui::model::player::cards;
 use crate::ui::model::prose::Prose;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::stage::violation_card::{Violation, violation_card};
-use kit::session::Playable;
 use web_sys::Element;
 use yew::prelude::*;
 

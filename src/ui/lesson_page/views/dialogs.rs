@@ -54,8 +54,8 @@ fn dialog(view: &View, overlay: &Overlay) -> Option<Html> {
         Overlay::Share | Overlay::QrCode if view.player.modes().tab() == PRACTICE_TAB => share_question(view, overlay),
         Overlay::Share => {
             let buttons =
-                html! { <>{ pictures(lang, &**run.borrow()) }<p>{ bar::add_to_my_story_button(view, "btn") }</p></> };
-            let export = Callback::from(move |format| export(&**run.borrow(), format, lang));
+                html! { <>{ pictures(lang, &run.borrow()) }<p>{ bar::add_to_my_story_button(view, "btn") }</p></> };
+            let export = Callback::from(move |format| export(&run.borrow(), format, lang));
             share_dialog(strings, &shared_moment(view), &export, buttons, &on.close)
         }
         Overlay::QrCode => code_dialog(strings, &shared_moment(view), &on.close),

@@ -55,7 +55,7 @@ fn contents(view: &View) -> Html {
         properties: snapshot.properties.clone(),
         branches: snapshot.branches.clone(),
         why: player.panels().causes().clone(),
-        reasons: kit::session::reasons(&**run, player.panels().causes(), first_own_step, view.lang),
+        reasons: kit::session::reasons(&run, player.panels().causes(), first_own_step, view.lang),
         queries: view.queries.inspector.get_or_init(|| queries(view)).clone(),
         on: view.on.command.clone(),
     });
@@ -65,9 +65,9 @@ fn contents(view: &View) -> Html {
 }
 
 /// A callback that reads from the run.
-fn query<In, Out>(view: &View, read: impl Fn(&dyn Session, In) -> Out + 'static) -> Callback<In, Out> {
+fn query<In, Out>(view: &View, read: impl Fn(&Session, In) -> Out + 'static) -> Callback<In, Out> {
     let run = view.player.run().clone();
-    Callback::from(move |input| read(&**run.borrow(), input))
+    Callback::from(move |input| read(&run.borrow(), input))
 }
 
 /// What the inspector's tabs read from the run while they are open.

@@ -53,7 +53,7 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
         is_practice.then_some("lesson--practice"),
         player.modes().is_autoplay().then_some("lesson--alive")
     );
-    let subtitle = running_track(&**player.run().borrow()).map(|story| AttrValue::Static(story.title.get(view.lang)));
+    let subtitle = running_track(&player.run().borrow()).map(|story| AttrValue::Static(story.title.get(view.lang)));
     let [picker, menu] = match late_views() {
         Some(views) => [(views.picker)(view), (views.menu)(view)],
         None => [view.loading(&[Chunk::Actions]), view.loading(&[Chunk::Actions])],

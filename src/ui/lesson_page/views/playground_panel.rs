@@ -140,7 +140,7 @@ fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
 
 /// A button that opens the playground. `None` if the lesson has none.
 pub fn open_button(view: &View) -> Option<Html> {
-    Player::exists_for(&**view.player.run().borrow()).then(|| {
+    Player::exists_for(&view.player.run().borrow()).then(|| {
         html! {
             <button type="button" class="btn" data-role="to-playground" onclick={view.send(Command::OpenPlayground)}>
                 { PlayStrings::of(view.lang).to_playground }

@@ -138,7 +138,7 @@ fn chart(view: &View) -> Option<Callback<Stretch, Html>> {
 
 /// `None` if the run's servers have no logs.
 pub fn log_table(view: &View, setting: Setting) -> Option<Html> {
-    LogReader::about(&**view.player.run().borrow()).map(|_| {
+    LogReader::about(&view.player.run().borrow()).map(|_| {
         html! {
             <>
                 <LogsPanel key={view.player.run_id().generation} run={OpenedRun(view.player.run().clone())}
@@ -150,7 +150,7 @@ pub fn log_table(view: &View, setting: Setting) -> Option<Html> {
 
 /// The button that toggles the log table, and the table itself unless it is already drawn large beside the stage.
 fn small_logs(view: &View) -> Option<Html> {
-    let (_, is_open_by_default) = LogReader::about(&**view.player.run().borrow())?;
+    let (_, is_open_by_default) = LogReader::about(&view.player.run().borrow())?;
     let panels = view.player.panels();
     // In a playground on a phone, the table starts closed to leave room for the text.
     let is_open =

@@ -12,7 +12,7 @@ use crate::session::script::Entry;
 use crate::session::words::{NamesOf, parse, play};
 use crate::session::{EDITION, Params, STEPS_MAX, Session};
 use crate::sim::Micros;
-use kit::session::{Playable, in_flight, judging_task};
+use kit::session::in_flight;
 
 /// How far ahead the next event is looked for.
 pub const HORIZON: Micros = Micros::from_s(30);
@@ -46,43 +46,43 @@ pub enum Refusal {
 
 pub struct Attempt {
     pub system: System,
-    run: Box<dyn Session>,
+    run: Box<Session>,
     moves: Vec<Move>,
     /// The start, and then the moment after each press.
     marks: Vec<Mark>,
 }
 
 /// A run of a system at time zero, which judges its round's task. It has the edition of the lesson that `model` has.
-pub(super) fn open(system: System, opening: &Opening, model: &Params) -> Box<dyn Session> {
+pub(super) fn open(system: System, opening: &Opening, model: &Params) -> Box<Session> {
     let System { challenge, round, patch } = system;
     let has_editions = opening.params.iter().any(|spec| spec.key == EDITION);
     let edition = if has_editions { format!("{EDITION}={}", model.edition(opening.params).0) } else { String::new() };
     let settings = [challenge.settings, round.settings, patch.map_or("", |patch| patch.settings), &edition];
     let run = setup::open(opening, challenge.first.task, &settings);
-    let mut run = run.and_then(|run| judging_task(&*run, round.task)).expect("every system opens in the tests");
+    let mut run = run.and_then(|run| run.judging_task(round.task)).expect("every system opens in the tests");
     run.set_questions(false);
-    run
+    Box::new(run)
 }
 
-pub(super) fn play_script(run: &mut dyn Session, script: &str) {
+pub(super) fn play_script(run: &mut Session, script: &str) {
     let script = parse(script, &NamesOf(run)).ok();
     script.and_then(|script| play(run, &script).ok()).expect("every challenge's scripts play in the tests");
 }
 
 /// Takes a run back to a step.
-pub(super) fn stop_at(run: &mut dyn Session, step: u32) {
+pub(super) fn stop_at(run: &mut Session, step: u32) {
     run.seek(step);
     let now = run.status().now;
     run.take_back(step, now);
 }
 
-pub(super) fn goal_step(run: &dyn Session, round: &Round) -> Option<u32> {
+pub(super) fn goal_step(run: &Session, round: &Round) -> Option<u32> {
     let solved = run.tasks().iter().find(|it| it.id == round.task)?.solved;
     solved.filter(|step| round.is_win.is_none_or(|is_win| is_win(run, *step)))
 }
 
-fn fork(run: &dyn Session) -> Box<dyn Session> {
-    run.fork().expect("a lesson's run can be copied")
+fn fork(run: &Session) -> Box<Session> {
+    Box::new(run.fork())
 }
 
 impl Clone for Attempt {
@@ -98,7 +98,7 @@ impl Attempt {
 
     pub(super) fn in_edition_of(system: System, opening: &Opening, model: &Params) -> Self {
         let mut run = open(system, opening, model);
-        play_script(&mut *run, system.challenge.start);
+        play_script(&mut run, system.challenge.start);
         let mut attempt = Self { system, run, moves: Vec::new(), marks: Vec::new() };
         attempt.mark();
         attempt
@@ -110,12 +110,12 @@ impl Attempt {
         // Where two rounds have the same settings, a link does not tell whose tools attacked the fix.
         let fixed = challenge.rounds().filter_map(|system| Some(system.with(challenge.fix()?)));
         let mut systems = challenge.rounds().chain(Vec::from_iter(fixed).into_iter().rev());
-        let repeated = |system| Self::in_edition_of(system, opening, shared.params()).repeating(&*shared);
+        let repeated = |system| Self::in_edition_of(system, opening, shared.params()).repeating(&shared);
         systems.find_map(repeated).ok_or(Refusal::OtherRun)
     }
 
     /// Makes the moves of another run anew, so that none counts which the tools do not offer.
-    fn repeating(self, shared: &dyn Session) -> Option<Self> {
+    fn repeating(self, shared: &Session) -> Option<Self> {
         let mut attempt =
             Some(self).filter(|it| (it.run.params(), it.run.seed()) == (shared.params(), shared.seed()))?;
         let script = shared.script().0;
@@ -152,8 +152,8 @@ impl Attempt {
         self.buttons(Lang::En).into_iter().flat_map(|button| button.offers).find(makes).filter(|_| !self.is_solved())
     }
 
-    pub fn run(&self) -> &dyn Session {
-        &*self.run
+    pub fn run(&self) -> &Session {
+        &self.run
     }
 
     pub fn round(&self) -> &'static Round {
@@ -265,10 +265,10 @@ impl Attempt {
         loop {
             let status = copy.status();
             let Some(at) = status.next_at.filter(|at| *at <= end && copy.step()) else { return times };
-            let events = events::since(&*copy, status.step, picture);
+            let events = events::since(&copy, status.step, picture);
             let stops = events.iter().any(|event| event.kind != Kind::Loss)
-                || !self.is_solved() && goal_step(&*copy, self.round()).is_some()
-                || self.program().present_steps(&*copy) != steps_before;
+                || !self.is_solved() && goal_step(&copy, self.round()).is_some()
+                || self.program().present_steps(&copy) != steps_before;
             if (stops || !events.is_empty()) && times.last() != Some(&at) {
                 times.push(at);
             }
@@ -323,10 +323,10 @@ impl Attempt {
         while pace.step.is_none() || !stops.is_empty() {
             let status = copy.status();
             let Some(at) = status.next_at.filter(|at| *at <= end && copy.step()) else { break };
-            let events = events::since(&*copy, status.step, picture);
-            let is_choice = stops.iter().any(|stop| events::find(&*copy, &events, **stop).is_some())
-                || can_strike && self.program().present_steps(&*copy) != steps_before
-                || goal_step(&*copy, self.round()).is_some();
+            let events = events::since(&copy, status.step, picture);
+            let is_choice = stops.iter().any(|stop| events::find(&copy, &events, **stop).is_some())
+                || can_strike && self.program().present_steps(&copy) != steps_before
+                || goal_step(&copy, self.round()).is_some();
             if (is_choice || !events.is_empty()) && times.last() != Some(&at) {
                 times.push(at);
             }
@@ -367,7 +367,7 @@ impl Attempt {
     /// If the goal has been reached, stops the run where the harm is seen. Returns the goal's time, and the way on.
     fn finish(&mut self) -> Option<(Micros, Vec<Leg>)> {
         let step = goal_step(self.run(), self.round())?;
-        stop_at(&mut *self.run, step);
+        stop_at(&mut self.run, step);
         let goal = self.run.status();
         let (mut ahead, mut legs) = (self.round().evidence.map(|pattern| (self.clone(), pattern)), Vec::new());
         while let Some((copy, pattern)) = ahead.as_mut().filter(|_| legs.len() < EVIDENCE_LEGS_MAX) {

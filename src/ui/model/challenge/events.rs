@@ -7,7 +7,7 @@ use crate::scene::Capsule;
 use crate::session::{Rank, Session};
 use crate::sim::{Micros, NodeId, RecordId};
 use kit::session::export::note_values;
-use kit::session::{Playable, Returned, RunReader, event_sentence};
+use kit::session::{Returned, RunReader, event_sentence};
 
 /// In rising order of importance.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -29,8 +29,8 @@ pub struct Event {
 }
 
 impl Event {
-    pub fn sentence(self, run: &dyn Session, lang: Lang) -> Option<String> {
-        let reader = RunReader::of(run)?;
+    pub fn sentence(self, run: &Session, lang: Lang) -> Option<String> {
+        let reader = RunReader::of(run);
         let Told::Sent(from, to, _) = reader.content(self.record, lang)? else {
             return event_sentence(run, self.record, lang);
         };
@@ -45,8 +45,8 @@ pub fn label(capsule: &Capsule) -> String {
 }
 
 /// The events from a step on, in order. Periodic messages and nodes that are not drawn are left out.
-pub fn since(run: &dyn Session, step: u32, picture: &Picture) -> Vec<Event> {
-    let Some(reader) = RunReader::of(run) else { return Vec::new() };
+pub fn since(run: &Session, step: u32, picture: &Picture) -> Vec<Event> {
+    let reader = RunReader::of(run);
     let is_drawn = |node: NodeId| picture.draws(&reader.name(node));
     let kind = |record: RecordId| {
         let is_news = |from, to| is_drawn(from) && is_drawn(to) && !reader.is_periodic(record);
@@ -117,8 +117,8 @@ impl Pattern {
         Self { node, ..self }
     }
 
-    fn matches(self, run: &dyn Session, record: RecordId) -> Option<bool> {
-        let reader = RunReader::of(run)?;
+    fn matches(self, run: &Session, record: RecordId) -> Option<bool> {
+        let reader = RunReader::of(run);
         let (node, is_same) = match (self.what, reader.content(record, Lang::En)?) {
             (What::Note(wanted, part), Told::Noted(node, _)) => {
                 let (name, values) = note_values(run, record)?;
@@ -136,12 +136,12 @@ impl Pattern {
 }
 
 /// The last of the events that fits the pattern.
-pub fn find(run: &dyn Session, events: &[Event], pattern: Pattern) -> Option<Event> {
+pub fn find(run: &Session, events: &[Event], pattern: Pattern) -> Option<Event> {
     events.iter().rfind(|event| pattern.matches(run, event.record) == Some(true)).copied()
 }
 
 /// The sentences of the last `count` of the most important events.
-pub fn headline(run: &dyn Session, events: &[Event], count: usize, lang: Lang) -> Vec<String> {
+pub fn headline(run: &Session, events: &[Event], count: usize, lang: Lang) -> Vec<String> {
     let highest = events.iter().map(|event| event.kind).max();
     let important = events.iter().filter(|event| Some(event.kind) == highest);
     let mut sentences = Vec::from_iter(important.rev().filter_map(|event| event.sentence(run, lang)).take(count));

@@ -25,9 +25,9 @@ pub struct Harm {
 }
 
 impl Harm {
-    pub fn of(round: &Round, run: &dyn Session, lang: Lang) -> Self {
+    pub fn of(round: &Round, run: &Session, lang: Lang) -> Self {
         let is_solved = attempt::goal_step(run, round).is_some();
-        RunReader::of(run).map_or_else(Self::default, |reader| (round.harm)(Reading { run, reader, is_solved, lang }))
+        (round.harm)(Reading { run, reader: RunReader::of(run), is_solved, lang })
     }
 
     pub fn new(promise: (impl Into<String>, impl ToString), fact: (impl Into<String>, impl ToString)) -> Self {
@@ -68,7 +68,7 @@ impl Note {
 /// What a challenge reads its figures from.
 #[derive(Copy, Clone)]
 pub struct Reading<'a> {
-    pub run: &'a dyn Session,
+    pub run: &'a Session,
     pub reader: RunReader<'a>,
     pub is_solved: bool,
     pub lang: Lang,

@@ -111,7 +111,7 @@ pub struct Round {
     /// If the harm is seen only after the task's goal is reached: the event that shows it.
     pub evidence: Option<Pattern>,
     /// If the task counts runs that the round does not: whether a run that solved it at this step is a win.
-    pub is_win: Option<fn(&dyn Session, u32) -> bool>,
+    pub is_win: Option<fn(&Session, u32) -> bool>,
     /// What went wrong, in words that are true of every solution.
     pub flaw: Words,
 }

@@ -13,11 +13,9 @@ pub struct PlainNames {
 }
 
 impl PlainNames {
-    pub fn of(run: &dyn Session, picture: &Picture, lang: Lang) -> Self {
+    pub fn of(run: &Session, picture: &Picture, lang: Lang) -> Self {
         let drawn = run.nodes().into_iter().filter(|(_, name, _)| picture.draws(name));
-        let all = Vec::from_iter(
-            drawn.filter_map(|(id, name, _)| Some((name, RunReader::of(run)?.plate(id, lang).1.kind.noun))),
-        );
+        let all = Vec::from_iter(drawn.map(|(id, name, _)| (name, RunReader::of(run).plate(id, lang).1.kind.noun)));
         let is_alone = |(_, kind): &&(String, &str)| all.iter().filter(|(_, other)| other == kind).count() == 1;
         Self { kinds: all.iter().filter(is_alone).cloned().collect(), lang }
     }

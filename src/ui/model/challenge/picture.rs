@@ -87,7 +87,7 @@ impl PlateRows {
 }
 
 /// What has become of a client's latest request.
-fn answer(run: &dyn Session, client: NodeId, lang: Lang) -> String {
+fn answer(run: &Session, client: NodeId, lang: Lang) -> String {
     let latest = run.history(REQUESTS_MAX, lang).into_iter().rfind(|it| it.client == client);
     match latest.map(|it| it.outcome) {
         // The rest of a long answer gives its reasons, which the caption has.
@@ -140,7 +140,7 @@ impl Picture {
     }
 
     /// Lost messages stay for `linger`.
-    pub fn draw(&self, run: &dyn Session, program: &Program, linger: Micros, lang: Lang) -> Drawing {
+    pub fn draw(&self, run: &Session, program: &Program, linger: Micros, lang: Lang) -> Drawing {
         let mut staging = run.staging(linger, None, lang);
         let nodes = Vec::from_iter(staging.scene.nodes.iter().filter(|it| self.draws(&it.name)).map(|it| it.id));
         let Scene { nodes: all, links, .. } = &mut staging.scene;

@@ -4,7 +4,6 @@ use super::Round;
 use super::events::{self, Kind};
 use crate::session::Session;
 use crate::sim::Micros;
-use kit::session::Playable;
 use std::collections::VecDeque;
 
 /// In a whole run, how long the way to each event is shown, unless the run would then take longer than the limit.
@@ -20,7 +19,7 @@ pub struct Leg {
 
 pub struct Playback {
     /// A copy of the run, at the moment that is shown.
-    pub run: Box<dyn Session>,
+    pub run: Box<Session>,
     pub legs: VecDeque<Leg>,
     /// It takes no step beyond this one, even if more are due at the same time.
     pub last_step: u32,
@@ -28,8 +27,8 @@ pub struct Playback {
 
 impl Playback {
     /// Shows a run from a time up to where it stands.
-    pub fn of_run(run: &dyn Session, from: Micros, round: &Round) -> Self {
-        let (end, mut shown) = (run.status(), run.fork().expect("a lesson's run can be copied"));
+    pub fn of_run(run: &Session, from: Micros, round: &Round) -> Self {
+        let (end, mut shown) = (run.status(), Box::new(run.fork()));
         shown.seek_time(from);
         let has_few_events = round.pace.step.is_none();
         let events = events::since(run, shown.status().step, &round.picture).into_iter();

@@ -93,9 +93,9 @@ impl Program {
     }
 
     /// The name and the present step of each node that is at one.
-    pub fn present_steps(&self, run: &dyn Session) -> Vec<(String, Words)> {
+    pub fn present_steps(&self, run: &Session) -> Vec<(String, Words)> {
         let present = |(id, name, _): (NodeId, String, bool)| {
-            let step = RunReader::of(run)?.program_step(id);
+            let step = RunReader::of(run).program_step(id);
             let (line, _) = self.on_card(&name).into_iter().find(|(line, _)| line.is_step(step))?;
             Some((name, line.words))
         };
@@ -103,7 +103,7 @@ impl Program {
     }
 
     /// Whether a line is among those that ran last.
-    fn has_just_run(&self, run: &dyn Session, line: &Line) -> bool {
+    fn has_just_run(&self, run: &Session, line: &Line) -> bool {
         let Some(Cue::Event(own)) = line.cue else { return false };
         let events = events::since(run, 0, &self.system.round.picture);
         let step_of = |pattern| Some(events::find(run, &events, pattern)?.step);
@@ -115,8 +115,8 @@ impl Program {
     }
 
     /// The rows of a node's card. They mark the steps that are done, the present lines, and those that a patch has added.
-    pub fn rows(&self, run: &dyn Session, (id, name): (NodeId, &str), lang: Lang) -> Vec<Fact> {
-        let (lines, step) = (self.on_card(name), RunReader::of(run).and_then(|reader| reader.program_step(id)));
+    pub fn rows(&self, run: &Session, (id, name): (NodeId, &str), lang: Lang) -> Vec<Fact> {
+        let (lines, step) = (self.on_card(name), RunReader::of(run).program_step(id));
         let present = lines.iter().position(|(line, _)| line.is_step(step));
         let row = |(index, (line, change)): (usize, &(&Line, Change))| {
             let words = in_lang(line.words, lang);

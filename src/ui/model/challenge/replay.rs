@@ -8,7 +8,7 @@ use crate::i18n::{Lang, say};
 use crate::lessons::Opening;
 use crate::session::{Outcome, Params, STEPS_MAX, Session};
 use crate::sim::{Micros, RecordId};
-use kit::session::{Operation, Playable, repeat_acts};
+use kit::session::{Operation, repeat_acts};
 
 /// How many of the latest requests are compared between the two systems.
 const REQUESTS_MAX: usize = 20;
@@ -27,7 +27,7 @@ pub struct Replay {
     pub patch: &'static Patch,
     pub system: System,
     /// Where it stops: at the harm, where the patch prevents it, or else at its end.
-    pub run: Box<dyn Session>,
+    pub run: Box<Session>,
     pub broken_by: Option<Attack>,
     /// The learner's moves as an attempt at the patch's own round, if they win it.
     pub won_round: Option<Attempt>,
@@ -46,8 +46,8 @@ fn is_answered(request: &Operation) -> bool {
 }
 
 /// See [`Replay::kept_waiting`].
-fn kept_waiting(flawed: &dyn Session, repaired: &dyn Session) -> Option<RecordId> {
-    let (mut ahead, answered) = (repaired.fork()?, flawed.history(REQUESTS_MAX, Lang::En));
+fn kept_waiting(flawed: &Session, repaired: &Session) -> Option<RecordId> {
+    let (mut ahead, answered) = (Box::new(repaired.fork()), flawed.history(REQUESTS_MAX, Lang::En));
     ahead.advance(repaired.status().now + PATIENCE, STEPS_MAX);
     let was_answered = |it: &Operation| {
         answered.iter().any(|other| (other.client, other.op) == (it.client, it.op) && is_answered(other))
@@ -57,14 +57,14 @@ fn kept_waiting(flawed: &dyn Session, repaired: &dyn Session) -> Option<RecordId
 }
 
 /// The attempt's moves at the same times on another system, and whether one of them was not possible there.
-fn repeat(attempt: &Attempt, system: System, settles_in: Micros, opening: &Opening) -> (Box<dyn Session>, bool) {
+fn repeat(attempt: &Attempt, system: System, settles_in: Micros, opening: &Opening) -> (Box<Session>, bool) {
     let mut run = attempt::open(system, opening, attempt.run().params());
-    let left_out = repeat_acts(attempt.run(), &mut *run, attempt.run().status().now + settles_in);
+    let left_out = repeat_acts(attempt.run(), &mut run, attempt.run().status().now + settles_in);
     (run, left_out > 0)
 }
 
 /// Takes a run back to where a round's harm is seen. `None` if there is no harm.
-fn stop_at_harm(run: &mut dyn Session, round: &Round) -> Option<()> {
+fn stop_at_harm(run: &mut Session, round: &Round) -> Option<()> {
     let goal = attempt::goal_step(run, round)?;
     let mut later = events::since(run, goal, &round.picture).into_iter();
     let evidence = round.evidence.and_then(|pattern| later.find_map(|event| events::find(run, &[event], pattern)));
@@ -76,13 +76,13 @@ impl Replay {
     pub fn of(attempt: &Attempt, patch: &'static Patch, opening: &Opening) -> (Self, Playback) {
         let mut replay = Self::new(attempt, patch, opening);
         replay.won_round = replay.as_attempt(opening).filter(|it| it.is_solved() && it.system.id().is_some());
-        let playback = Playback::of_run(&*replay.run, attempt.start_at(), replay.system.round);
+        let playback = Playback::of_run(&replay.run, attempt.start_at(), replay.system.round);
         (replay, playback)
     }
 
     fn new(attempt: &Attempt, patch: &'static Patch, opening: &Opening) -> Self {
-        let broken = |system: System, mut run: Box<dyn Session>, attack| {
-            stop_at_harm(&mut *run, system.round).map(|()| Self {
+        let broken = |system: System, mut run: Box<Session>, attack| {
+            stop_at_harm(&mut run, system.round).map(|()| Self {
                 patch,
                 system,
                 run,
@@ -101,7 +101,7 @@ impl Replay {
             let Class::Useless { attack, .. } = patch.class else { return None };
             let system = system.challenge.unpatched().with(patch);
             let mut run = attempt::open(system, opening, &Params::defaults(opening.params));
-            [system.challenge.start, attack].into_iter().for_each(|script| attempt::play_script(&mut *run, script));
+            [system.challenge.start, attack].into_iter().for_each(|script| attempt::play_script(&mut run, script));
             broken(system, run, Attack::Stored)
         };
         let by_any = by_own(system.with(patch)).or_else(|| by_own(system)).or_else(by_stored);
@@ -112,15 +112,15 @@ impl Replay {
     fn stopped(attempt: &Attempt, patch: &'static Patch, opening: &Opening) -> Self {
         let system = System { patch: Some(patch), ..attempt.system };
         let (mut run, lacks_moves) = repeat(attempt, system, patch.settles_in, opening);
-        let mut events = events::since(&*run, 0, &system.round.picture);
+        let mut events = events::since(&run, 0, &system.round.picture);
         events.retain(|event| event.at >= attempt.start_at());
-        let safeguard = patch.event.and_then(|pattern| events::find(&*run, &events, pattern));
+        let safeguard = patch.event.and_then(|pattern| events::find(&run, &events, pattern));
         let has_own_requests = system.round.pace.step.is_none();
-        let kept_waiting = has_own_requests.then(|| kept_waiting(attempt.run(), &*run)).flatten();
+        let kept_waiting = has_own_requests.then(|| kept_waiting(attempt.run(), &run)).flatten();
         // The runs part where the patch acts, unless it has acted before the attack was complete.
         let last_move = run.script().0.last().map_or(0, |entry| entry.step);
         if let Some(event) = safeguard.filter(|event| has_own_requests && event.step >= last_move) {
-            attempt::stop_at(&mut *run, event.step + 1);
+            attempt::stop_at(&mut run, event.step + 1);
         }
         let own_requests_from = has_own_requests.then_some(attempt.start_at());
         Self {
@@ -151,7 +151,7 @@ impl Replay {
             }
             _ => None,
         };
-        let mut sentences = Vec::from_iter(self.safeguard.and_then(|event| event.sentence(&*self.run, lang)).or(rule));
+        let mut sentences = Vec::from_iter(self.safeguard.and_then(|event| event.sentence(&self.run, lang)).or(rule));
         let mut history = self.run.history(REQUESTS_MAX, lang);
         history.retain(|it| self.own_requests_from.is_some_and(|from| it.invoked.at >= from));
         let waiting = history.iter().find(|it| Some(it.invoked.record) == self.kept_waiting);

@@ -10,7 +10,7 @@ pub const FIRST_TASK: &str = "charged-twice";
 pub const FIRST_SETTINGS: &str = "backup=off cache=off breaker=none budget=none";
 
 /// A run in which nothing has happened. Each of the `settings` is applied in turn, after the task's own.
-pub fn open(opening: &Opening, task: &str, settings: &[&str]) -> Option<Box<dyn Session>> {
+pub fn open(opening: &Opening, task: &str, settings: &[&str]) -> Option<Box<Session>> {
     let (specs, defaults) = (opening.params, Params::defaults(opening.params));
     let task = (opening.open)(defaults.clone(), SEED).ok()?.tasks().into_iter().find(|it| it.id == task)?;
     let mut params = defaults.with_each(specs, task.params).ok()?;

@@ -109,7 +109,7 @@ impl ToolButton {
 /// What the tools are used on.
 #[derive(Copy, Clone)]
 pub struct Situation<'a> {
-    pub run: &'a dyn Session,
+    pub run: &'a Session,
     pub picture: &'a Picture,
     pub moves: &'a [Move],
     pub lang: Lang,

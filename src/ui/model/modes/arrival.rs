@@ -48,12 +48,12 @@ impl Modes {
         let run = run.borrow();
         if let Some(lesson) = lesson {
             // `player` is set only if this is a playground's run.
-            shown.player = Player::resume(&**run, lesson.open).map(Box::new);
+            shown.player = Player::resume(&run, lesson.open).map(Box::new);
             shown.is_set_up = shown.player.is_none() && is_set_up(lesson, run.params());
             // A playground's run leaves `settings` empty, so take those of the story that it belongs to.
-            let story = story_of(lesson, run.params()).filter(|_| Player::is_of_later_story(&**run));
+            let story = story_of(lesson, run.params()).filter(|_| Player::is_of_later_story(&run));
             modes.settings.get_or_insert((story.unwrap_or(lesson.first_params()), arrival.seed));
-            modes.play_tab_has_own_run = shown.player.is_none() && !has_playground(lesson, &**run);
+            modes.play_tab_has_own_run = shown.player.is_none() && !has_playground(lesson, &run);
         }
 
         modes.tab = first_tab(shown, arrival).unwrap_or(STORY_TAB);
@@ -68,11 +68,11 @@ impl Modes {
         if let Some(player) = &shown.player {
             shown.authorship.first_step = player.first_step();
         } else if let SavedOwner::InterruptedStory { first_step } = saved_owner {
-            shown.acts = inputs_since(&**run, first_step);
+            shown.acts = inputs_since(&run, first_step);
             // There is no act if the run was rewound to before the interruption.
             shown.interrupted = shown.acts.first().map(|act| act.step);
         } else if let SavedOwner::FreePlay { first_step } = saved_owner {
-            shown.acts = inputs_since(&**run, first_step);
+            shown.acts = inputs_since(&run, first_step);
             shown.was_helped = first_step < NEVER && shown.has_foreign_work_by(first_step);
             if shown.was_helped {
                 modes.tab = PLAY_TAB;
@@ -114,7 +114,7 @@ fn step_after_foreign_inputs(run: &OwnedRun) -> u32 {
     inputs.iter().rfind(|input| !run.acts.contains(input)).map_or(0, |input| input.step + 1)
 }
 
-fn inputs_since(run: &dyn Session, first_step: u32) -> Vec<Entry> {
+fn inputs_since(run: &Session, first_step: u32) -> Vec<Entry> {
     let mut inputs = run.script().0;
     inputs.retain(|input| input.step >= first_step);
     inputs

@@ -21,7 +21,7 @@ impl Given {
             if must_seek {
                 run.seek(status.steps_known);
             }
-            given.record_solved(&**run);
+            given.record_solved(&run);
             if must_seek {
                 run.seek_time(Micros::ZERO);
             }
@@ -30,7 +30,7 @@ impl Given {
     }
 
     /// Called before the reader acts. If some of the run's original acts are gone, its solved tasks are forgotten.
-    pub fn before_act(&mut self, run: &dyn Session, is_own: bool) {
+    pub fn before_act(&mut self, run: &Session, is_own: bool) {
         if run.script().0.len() < self.act_count {
             *self = Self::default();
         }
@@ -43,7 +43,7 @@ impl Given {
         self.tasks.contains(&task)
     }
 
-    fn record_solved(&mut self, run: &dyn Session) {
+    fn record_solved(&mut self, run: &Session) {
         let solved = run.tasks().into_iter().filter(|task| task.solved.is_some());
         self.tasks.extend(solved.map(|task| task.id));
         self.act_count = run.script().0.len();

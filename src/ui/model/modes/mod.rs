@@ -20,7 +20,6 @@ use crate::lessons::Opening;
 use crate::session::{Params, Session};
 pub use arrival::Arrival;
 use kit::entry::living_run;
-use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use owned::Owner;
 pub use owned::{Authorship, OwnedRun};
@@ -84,7 +83,7 @@ pub enum Event {
     /// of it from before.
     Adopt(Option<Box<OwnedRun>>),
     /// Watches this replay in the place of the story's run. Any other event ends it.
-    ReplayWithout(Box<dyn Session>),
+    ReplayWithout(Box<Session>),
     EndReplayWithout,
 }
 
@@ -151,7 +150,7 @@ impl Modes {
 
     /// Whether the shown run's story has a playground of its own.
     pub fn has_playground(&self) -> bool {
-        self.lesson.zip(self.shown.session()).is_some_and(|(lesson, run)| has_playground(lesson, &**run))
+        self.lesson.zip(self.shown.session()).is_some_and(|(lesson, run)| has_playground(lesson, &run))
     }
 
     fn remember_settings(&mut self) {
@@ -279,7 +278,7 @@ impl Modes {
     /// interrupted it.
     fn copy_story(&mut self, step: u32) -> Option<()> {
         let story = &mut self.shown;
-        let (run, first) = (story.session()?.fork()?, story.interrupted.unwrap_or(step));
+        let (run, first) = (Box::new(story.session()?.fork()), story.interrupted.unwrap_or(step));
         let copy = OwnedRun {
             authorship: Authorship::since(first),
             acts: story.acts.clone(),
@@ -328,7 +327,7 @@ impl Modes {
             return;
         };
         if let Some(player) = &mut shown.player {
-            player.before_act(&mut **run);
+            player.before_act(&mut run);
         }
         let step = run.status().step;
         if keeps_story {
@@ -434,6 +433,6 @@ fn story_of(lesson: &Opening, params: &Params) -> Option<Params> {
 }
 
 /// Whether a run has the very settings of a story whose tab Play opens a playground.
-fn has_playground(lesson: &Opening, run: &dyn Session) -> bool {
+fn has_playground(lesson: &Opening, run: &Session) -> bool {
     *run.params() == lesson.first_params() || Player::is_of_later_story(run) && !is_set_up(lesson, run.params())
 }

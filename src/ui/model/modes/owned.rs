@@ -10,7 +10,6 @@ use crate::session::script::Entry;
 use crate::session::{Session, TaskView};
 use crate::sim::{Input, InputError, Micros};
 use crate::ui::model::run::{RunCell, cell};
-use kit::session::Playable;
 use kit::session::playground::{PLAYGROUND_SEED, Player};
 use std::cell::Ref;
 
@@ -74,7 +73,7 @@ pub struct OwnedRun {
 
 impl OwnedRun {
     /// A run in which the reader has done nothing yet.
-    pub(super) fn new(run: Box<dyn Session>, mode: Mode) -> Self {
+    pub(super) fn new(run: Box<Session>, mode: Mode) -> Self {
         Self {
             authorship: Authorship::since(run.status().step),
             run: Some(cell(run)),
@@ -84,7 +83,7 @@ impl OwnedRun {
         }
     }
 
-    pub(super) fn session(&self) -> Option<Ref<'_, Box<dyn Session>>> {
+    pub(super) fn session(&self) -> Option<Ref<'_, Box<Session>>> {
         self.run.as_ref().map(|run| run.borrow())
     }
 
@@ -94,7 +93,7 @@ impl OwnedRun {
             given: self.given.clone(),
             acts: self.acts.clone(),
             interrupted: self.interrupted,
-            ..Self::new(self.session()?.fork()?, Mode::Story)
+            ..Self::new(Box::new(self.session()?.fork()), Mode::Story)
         };
         copy.undo_interruption();
         Some(copy)
@@ -186,7 +185,7 @@ impl OwnedRun {
             return Vec::new();
         };
         let (mut run, mut refused) = (run.borrow_mut(), Vec::new());
-        self.given.before_act(&**run, is_own);
+        self.given.before_act(&run, is_own);
         for input in inputs.iter().cloned() {
             let (step, at) = (run.status().step, run.status().now);
             match run.inject(input.clone()) {
@@ -196,7 +195,7 @@ impl OwnedRun {
         }
         if let Some(player) = &mut self.player {
             // Adjust the playground's speed to the new act.
-            player.hurry(&**run);
+            player.hurry(&run);
         }
         refused
     }

@@ -39,12 +39,12 @@ fn raft() -> &'static Opening {
     &lesson_raft::OPENING
 }
 
-fn new_run() -> Box<dyn Session> {
+fn new_run() -> Box<Session> {
     (raft().open)(raft().first_params(), 1).expect("Raft opens")
 }
 
 impl Page {
-    fn open(route: LessonRoute, run: Box<dyn Session>, saved_owner: Option<SavedOwner>) -> Self {
+    fn open(route: LessonRoute, run: Box<Session>, saved_owner: Option<SavedOwner>) -> Self {
         let arrival = Arrival { route: &route, asks_playground: false, saved_owner, seed: 1 };
         let modes = Modes::arrive(Some(raft()), cell(run), &arrival);
         Self { modes, route }
@@ -64,8 +64,8 @@ impl Page {
         run
     }
 
-    fn copy(&self) -> Box<dyn Session> {
-        self.run().borrow().fork().expect("a run of the kit")
+    fn copy(&self) -> Box<Session> {
+        Box::new(self.run().borrow().fork())
     }
 
     fn card(&self) -> usize {
@@ -116,9 +116,9 @@ impl Page {
             (Crash(node), _) => _ = shown.inject(&[Input::node(NodeId(node), NodeFault::Crash)]),
             (Request, _) => _ = shown.inject(&[Input::Request(request.node, request.request)]),
             (Wait, _) => _ = run.borrow_mut().advance(now + Micros::from_ms(700), u32::MAX),
-            (Suggestion, Some(player)) => _ = player.press(&mut **run.borrow_mut(), 0),
-            (Switch, Some(player)) => player.switch(&mut **run.borrow_mut()),
-            (Undo, Some(player)) => player.undo(&mut **run.borrow_mut()),
+            (Suggestion, Some(player)) => _ = player.press(&mut run.borrow_mut(), 0),
+            (Switch, Some(player)) => player.switch(&mut run.borrow_mut()),
+            (Undo, Some(player)) => player.undo(&mut run.borrow_mut()),
             (Undo, None) => {
                 if let Some(act) = shown.acts.last().cloned() {
                     shown.take_back(act.step, act.at);
@@ -126,8 +126,8 @@ impl Page {
             }
             (Continue, _) if shown.mode == Mode::Story => {
                 let mut run = run.borrow_mut();
-                if let Some(mut drive) = Drive::begin_unwatched(&**run) {
-                    while drive.frame(&mut **run, 100_000) == Driven::Going {}
+                if let Some(mut drive) = Drive::begin_unwatched(&run) {
+                    while drive.frame(&mut run, 100_000) == Driven::Going {}
                 }
             }
             (Reload, _) => *self = Self::open(self.route.clone(), self.copy(), Some(self.modes.saved_owner())),

@@ -161,7 +161,7 @@ impl Story {
 }
 
 /// Whether `later` continues `earlier`: the settings and the acts so far are the same, and more time has passed.
-pub fn leads_to(earlier: &dyn Session, later: &dyn Session) -> bool {
+pub fn leads_to(earlier: &Session, later: &Session) -> bool {
     let (from, to) = (earlier.status(), later.status());
     let script = later.script();
     (earlier.about().id, earlier.params(), earlier.seed()) == (later.about().id, later.params(), later.seed())

@@ -11,7 +11,6 @@ use crate::ui::model::player::clock::Clock;
 use crate::ui::model::thing::Thing;
 use kit::board::Card;
 use kit::scene::Subject;
-use kit::session::Playable;
 
 /// A pointer as a story's file has it.
 pub(super) fn write(pointer: Thing) -> String {
@@ -33,7 +32,7 @@ pub(super) fn read(text: &str) -> Option<Thing> {
 }
 
 /// What a pointer points at, such as `S1 → S2`. `None` if the run has no such thing, as after an edit of the file.
-pub fn target_name(pointer: Thing, run: &dyn Session, lang: Lang) -> Option<String> {
+pub fn target_name(pointer: Thing, run: &Session, lang: Lang) -> Option<String> {
     let nodes = run.nodes();
     let name = |id: NodeId| nodes.get(id.index()).map(|(_, name, _)| name);
     match pointer {
@@ -44,7 +43,7 @@ pub fn target_name(pointer: Thing, run: &dyn Session, lang: Lang) -> Option<Stri
 }
 
 /// For how long a lost message stays on the stage, at the lesson's usual speed.
-pub fn linger(run: &dyn Session) -> Micros {
+pub fn linger(run: &Session) -> Micros {
     Clock::new(run.speed_milli()).linger(run.status().now)
 }
 
@@ -81,12 +80,12 @@ impl Moment {
         });
     }
 
-    pub fn has_dangling_pointer(&self, run: &dyn Session, lang: Lang) -> bool {
+    pub fn has_dangling_pointer(&self, run: &Session, lang: Lang) -> bool {
         self.pointers.iter().flatten().any(|pointer| target_name(*pointer, run, lang).is_none())
     }
 
     /// The card with which the stage numbers what the sentences point at, and fades the rest.
-    pub fn pointer_card(&self, run: &dyn Session, lang: Lang) -> Option<Card> {
+    pub fn pointer_card(&self, run: &Session, lang: Lang) -> Option<Card> {
         let mut card = Card { is_reached: true, ..Card::default() };
         for (_, pointer) in self.sentences() {
             card.pins.push(Some(match pointer.filter(|it| target_name(*it, run, lang).is_some()) {

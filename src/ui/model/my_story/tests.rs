@@ -3,10 +3,10 @@ use crate::lessons::find;
 use crate::sim::{Input, Micros, NodeFault, NodeId};
 use crate::ui::model::walk::walk_to;
 
-fn at(lesson: &str, card: &str) -> Box<dyn Session> {
+fn at(lesson: &str, card: &str) -> Box<Session> {
     let entry = find(lesson).unwrap();
     let mut run = (entry.open)(entry.first_params(), 1).unwrap();
-    walk_to(&mut *run, card);
+    walk_to(&mut run, card);
     run
 }
 
@@ -115,10 +115,10 @@ fn a_clicker_passes_each_question_and_skips_it_on_the_way_back() {
 #[test]
 fn a_moment_leads_only_to_a_later_one_with_the_same_past() {
     let (mut earlier, later) = (at("retry", "lost-reply"), at("retry", "last"));
-    assert!(leads_to(&*earlier, &*later));
-    assert!(!leads_to(&*later, &*earlier) && !leads_to(&*at("raft", "leader"), &*later));
+    assert!(leads_to(&earlier, &later));
+    assert!(!leads_to(&later, &earlier) && !leads_to(&at("raft", "leader"), &later));
     earlier.inject(Input::node(NodeId(0), NodeFault::Slow(Micros::from_ms(1)))).unwrap();
-    assert!(!leads_to(&*earlier, &*later));
+    assert!(!leads_to(&earlier, &later));
 }
 
 #[test]
@@ -137,12 +137,12 @@ fn pointers_make_format_2_and_number_their_sentences() {
     let mut story = Story::read(&file, Lang::En).unwrap();
     assert_eq!(Story::of_link(&story.hash().unwrap(), Lang::En).unwrap().write(), file);
     let moment = &mut story.moments[0];
-    let card = moment.pointer_card(&*run, Lang::En).unwrap();
+    let card = moment.pointer_card(&run, Lang::En).unwrap();
     assert_eq!((card.told(), card.trails[0].id), (4, message));
-    assert!(!moment.has_dangling_pointer(&*run, Lang::En));
+    assert!(!moment.has_dangling_pointer(&run, Lang::En));
     moment.pointers[1] = Some(Thing::Node(NodeId(99)));
-    assert!(moment.has_dangling_pointer(&*run, Lang::En));
-    assert_eq!(moment.pointer_card(&*run, Lang::En), Some(card));
+    assert!(moment.has_dangling_pointer(&run, Lang::En));
+    assert_eq!(moment.pointer_card(&run, Lang::En), Some(card));
     moment.pointers.fill(None);
     assert!(story.write().starts_with("Format: 1\n"));
     for (clean, damaged, fault) in [
@@ -176,6 +176,6 @@ fn pointers_move_with_their_sentences() {
 #[test]
 fn a_lost_reply_stays_in_the_picture_without_a_pointer() {
     let moment = Moment { text: "a".to_owned(), pointers: [Some(Thing::Node(NodeId(0))); 4], ..Moment::default() };
-    let card = moment.pointer_card(&*at("retry", "lost-reply"), Lang::En).unwrap();
+    let card = moment.pointer_card(&at("retry", "lost-reply"), Lang::En).unwrap();
     assert!(matches!(&card.trails[..], [trail] if matches!(trail.ending, kit::board::Ending::Lost(..))), "{card:?}");
 }

@@ -134,7 +134,7 @@ pub fn act(player: &mut RunPlayer, inputs: &[Input]) {
     if stays_paused {
         player.clock.pause(Resume::OnTrayClose);
     }
-    let stop = ends_automatic_requests(&**player.run.borrow(), inputs).then_some(Input::StopSchedules);
+    let stop = ends_automatic_requests(&player.run.borrow(), inputs).then_some(Input::StopSchedules);
     inject(player, &[stop.as_slice(), inputs].concat());
     if !is_in_tray && player.modes.tab() == TASKS_TAB && matches!(inputs, [Input::Request(..)]) {
         play_unless_interrupted(player);
@@ -143,7 +143,7 @@ pub fn act(player: &mut RunPlayer, inputs: &[Input]) {
 
 /// Whether `inputs` should stop autoplay's repeating requests, as a valid request from the learner does.
 /// `StopSchedules` stops every schedule, so this is false if a repeating fault is active too.
-fn ends_automatic_requests(run: &dyn Session, inputs: &[Input]) -> bool {
+fn ends_automatic_requests(run: &Session, inputs: &[Input]) -> bool {
     let script = run.script().0;
     let since_stop = script.iter().rev().take_while(|entry| entry.input != Input::StopSchedules);
     let mut are_requests = since_stop.filter_map(|entry| match &entry.input {

@@ -9,7 +9,7 @@ use crate::strings::PlayStrings;
 use crate::ui::model::cards::Way;
 use crate::ui::model::modes::STORY_TAB;
 use crate::ui::model::prose::{QuestionProse, spoken};
-use kit::session::{Playable, event_sentence};
+use kit::session::event_sentence;
 
 /// While a run plays, each word gets this long, which makes 150 a minute. A default voice speaks about 175.
 const WORD_MS: f64 = 400.0;
@@ -132,13 +132,13 @@ fn last_step(player: &RunPlayer) -> Option<String> {
     events.into_iter().take_while(|event| event.step + 1 == step).find_map(|event| match event.kind {
         EventKind::Fault => None,
         EventKind::Timer => Some(event.words + player.lang.pick(".", "。")),
-        _ => event_sentence(&**run, event.id, player.lang),
+        _ => event_sentence(&run, event.id, player.lang),
     })
 }
 
 /// The latest major note or request, for a run in which nobody has acted.
 fn latest_outcome(player: &RunPlayer) -> Option<String> {
-    let run: &dyn Session = &**player.run.borrow();
+    let run: &Session = &player.run.borrow();
     let events = run.events(None, EVENTS_MAX, None, &[EventKind::Note, EventKind::Client], player.lang);
     let event = events.iter().find(|it| it.kind == EventKind::Client || run.rank(it.id) == Some(Rank::Major))?;
     event_sentence(run, event.id, player.lang)

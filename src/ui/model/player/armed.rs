@@ -7,7 +7,6 @@ use super::RunPlayer;
 use crate::session::Advance;
 use crate::sim::{Latency, MessageId, Micros};
 use crate::ui::model::command::{ArmedFault, Command};
-use kit::session::Playable;
 
 /// The smallest step of virtual time. A message is last in flight one tick before it arrives.
 const TICK: Micros = Micros(1);
@@ -42,10 +41,10 @@ pub fn safe_until(player: &mut RunPlayer) -> Micros {
     let Some(ArmedFault { from, to, .. }) = player.sandbox.armed_fault() else { return Micros::MAX };
     let awaited_until = awaited(player).map(|(_, last_at)| last_at);
     let run = player.run.borrow();
-    let least_latency = |from, to| match run.link_settings(from, to).map(|link| link.latency) {
-        Some(Latency::Fixed(least) | Latency::Exponential(least, _)) => least,
-        Some(Latency::Uniform(one, other)) => one.min(other),
-        Some(Latency::Normal(..)) | None => Micros::ZERO,
+    let least_latency = |from, to| match run.link_settings(from, to).latency {
+        Latency::Fixed(least) | Latency::Exponential(least, _) => least,
+        Latency::Uniform(one, other) => one.min(other),
+        Latency::Normal(..) => Micros::ZERO,
     };
     // If no message is awaited yet, the next event is the first that can send one. That message then stays in
     // flight for at least this long.
@@ -58,7 +57,7 @@ pub fn advance(player: &mut RunPlayer, end: Micros) -> Advance {
     let is_out_of_time = player.platform.budget(BUDGET_MS);
     loop {
         let stop = safe_until(player).min(end);
-        let ended = (player.platform.advance)(&mut **player.run.borrow_mut(), stop);
+        let ended = (player.platform.advance)(&mut player.run.borrow_mut(), stop);
         if stop == end || ended != Advance::Reached || awaited(player).is_some() || is_out_of_time() {
             return ended;
         }

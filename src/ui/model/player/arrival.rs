@@ -38,7 +38,7 @@ fn story_index(route: &LessonRoute, address: &str) -> Option<usize> {
 }
 
 /// A new run for the story or the task that the address names, played up to the card that it names.
-pub fn new_run(lesson: &Opening, route: &LessonRoute, address: &str, seed: u64) -> Option<Box<dyn Session>> {
+pub fn new_run(lesson: &Opening, route: &LessonRoute, address: &str, seed: u64) -> Option<Box<Session>> {
     let defaults = Params::defaults(lesson.params);
     let params = match story_index(route, address).and_then(|index| (lesson.tracks)().get(index)) {
         Some(story) => defaults.with_each(lesson.params, story.params).unwrap_or(defaults),
@@ -54,7 +54,7 @@ pub fn new_run(lesson: &Opening, route: &LessonRoute, address: &str, seed: u64) 
         run = (lesson.open)(params, seed).ok()?;
     }
     if let Some(card) = asked(address, CARD) {
-        walk_to(&mut *run, card);
+        walk_to(&mut run, card);
     }
     Some(run)
 }
@@ -77,7 +77,7 @@ impl LessonModel {
     pub fn arrive(&mut self, route: &LessonRoute, address: &str, is_restored: bool) {
         let player = &mut self.player;
         if !player.modes.shown().own {
-            player.origin = Origin::of(route, &**player.run.borrow());
+            player.origin = Origin::of(route, &player.run.borrow());
             // A run that was shared at a question opens with that question.
             player.questions.show(true);
         }
@@ -106,7 +106,7 @@ impl LessonModel {
         if route.show.is_some() && asked(address, WATCH).is_some() && !(player.platform.prefers_reduced_motion)() {
             return self.command(Command::ReplaySharedRun);
         }
-        if let Some(card) = asked(address, CARD).filter(|card| place_of(&**player.run.borrow(), card).is_none()) {
+        if let Some(card) = asked(address, CARD).filter(|card| place_of(&player.run.borrow(), card).is_none()) {
             player.outbox.notify(NoticeKind::Info, &fill(player.strings().actions().card_unknown, &[card]));
         }
         if !route.embed {

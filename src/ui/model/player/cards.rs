@@ -101,9 +101,7 @@ pub fn playback_state(player: &RunPlayer) -> PlaybackState {
         Some(Target::Drive(drive)) if player.clock.is_running() => PlaybackState::Driven(drive.haste()),
         _ if player.clock.is_running() => PlaybackState::Plays,
         _ if awaits_answer => PlaybackState::Asks(player.questions.is_shown()),
-        Some(Target::BlockedCard) => {
-            PlaybackState::Stuck(!(player.platform.repairs)(&**player.run.borrow()).is_empty())
-        }
+        Some(Target::BlockedCard) => PlaybackState::Stuck(!(player.platform.repairs)(&player.run.borrow()).is_empty()),
         _ if was_played_to_end && shown.selected_card.is_none() => PlaybackState::Played,
         _ => PlaybackState::Stands,
     }

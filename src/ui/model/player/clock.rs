@@ -214,12 +214,12 @@ impl Clock {
     }
 
     /// Plays one frame at reading speed, multiplied by `factor`.
-    pub fn reading_frame(&mut self, run: &mut dyn Session, frame_ms: f64, factor: f64, viewing: &Viewing) -> Advance {
+    pub fn reading_frame(&mut self, run: &mut Session, frame_ms: f64, factor: f64, viewing: &Viewing) -> Advance {
         self.reading.frame(run, self.pace.real_us(frame_ms) as f64 / 1e6 * factor, viewing)
     }
 
     /// Plays one frame towards a [`Target::Drive`]. The target is kept if a question or a violation interrupts the run.
-    pub fn drive_frame(&mut self, run: &mut dyn Session, frame_ms: f64) -> Driven {
+    pub fn drive_frame(&mut self, run: &mut Session, frame_ms: f64) -> Driven {
         let Some(Target::Drive(drive)) = &mut self.target else { return Driven::Arrived };
         let driven = drive.frame(run, self.pace.real_us(frame_ms));
         if driven == Driven::Stuck {

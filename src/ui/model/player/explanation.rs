@@ -17,7 +17,7 @@ use kit::board::{Flag, FlagKind, Marks, Remedy};
 use kit::session::playground::{
     OutcomesAhead, Player as Playground, PlaygroundView, PromiseView as GuaranteeView, promise as guarantee_of,
 };
-use kit::session::{Account, Chapter, Narration as ConsequenceSearch, Playable, Report};
+use kit::session::{Account, Chapter, Narration as ConsequenceSearch, Report};
 use std::rc::Rc;
 
 /// A screen reader is told at most so many major lines at once, the latest.
@@ -87,7 +87,7 @@ impl ActExplanation {
     /// Selects the last act that `authorship` covers. If that act is unchanged, the search keeps its progress.
     pub fn select_act(
         &mut self,
-        run: &dyn Session,
+        run: &Session,
         authorship: Option<Authorship>,
         playground: Option<&mut Playground>,
         lang: Lang,
@@ -104,7 +104,7 @@ impl ActExplanation {
             .zip(authorship);
     }
 
-    fn read_account(&mut self, run: &dyn Session, authorship: Option<Authorship>, lang: Lang) {
+    fn read_account(&mut self, run: &Session, authorship: Option<Authorship>, lang: Lang) {
         self.account = authorship.map(|authorship| {
             let mut account = self.account.take().unwrap_or_default();
             account.read(run, authorship.first_step, authorship.own_from, lang);
@@ -122,12 +122,12 @@ impl ActExplanation {
     }
 
     /// Searches for consequences until time is up. Returns whether all are known.
-    pub fn find_consequences(&mut self, run: &dyn Session, is_out_of_time: &dyn Fn() -> bool) -> bool {
+    pub fn find_consequences(&mut self, run: &Session, is_out_of_time: &dyn Fn() -> bool) -> bool {
         self.search.as_mut().is_none_or(|(search, _)| search.work(run, is_out_of_time))
     }
 
     /// Updates the report, the guarantee, and the playground's view and next planned time.
-    pub fn update_contents(&mut self, run: &dyn Session, playground: Option<&Playground>, lang: Lang) {
+    pub fn update_contents(&mut self, run: &Session, playground: Option<&Playground>, lang: Lang) {
         let found = self
             .search
             .as_ref()

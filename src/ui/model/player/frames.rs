@@ -156,7 +156,7 @@ fn advance(player: &mut RunPlayer, frame_ms: f64) {
 }
 
 fn advance_drive(player: &mut RunPlayer, frame_ms: f64) {
-    let driven = player.clock.drive_frame(&mut **player.run.borrow_mut(), frame_ms);
+    let driven = player.clock.drive_frame(&mut player.run.borrow_mut(), frame_ms);
     match driven {
         Driven::Going => {}
         Driven::Question if !player.is_free() => player.stop(Advance::Question),
@@ -174,7 +174,7 @@ fn advance_drive(player: &mut RunPlayer, frame_ms: f64) {
 fn advance_replay(player: &mut RunPlayer, frame_ms: f64, end_step: u32, end_at: Micros) {
     let mut run = player.run.borrow_mut();
     let until = (run.status().now + player.clock.steady_frame(frame_ms)).min(end_at);
-    let ended = (player.platform.advance)(&mut **run, until);
+    let ended = (player.platform.advance)(&mut run, until);
     let status = run.status();
     let has_arrived = match ended {
         Advance::Reached => status.now >= end_at,
@@ -198,7 +198,7 @@ fn advance_replay(player: &mut RunPlayer, frame_ms: f64, end_step: u32, end_at: 
 /// Plays at the learner's speed, but not past a property's deadline or an act that the playground has planned.
 fn advance_freely(player: &mut RunPlayer, frame_ms: f64) {
     let now = player.run.borrow().status().now;
-    let deadline = player.origin.deadline_at(&**player.run.borrow());
+    let deadline = player.origin.deadline_at(&player.run.borrow());
     let deadline = deadline.filter(|at| player.stops_at_violations && *at > now);
     let until = deadline.or(playground::planned_at(player)).unwrap_or(Micros::MAX);
     let min_progress_ppm = if player.clock.is_at_reading_speed() { VISIBLE_PROGRESS_PPM } else { 0 };
@@ -208,11 +208,11 @@ fn advance_freely(player: &mut RunPlayer, frame_ms: f64) {
         _ if player.clock.is_at_reading_speed() => advance_at_reading_speed(player, frame_ms, until),
         _ => advance_steadily(player, frame_ms, until, armed::advance),
     };
-    if deadline.is_some() && player.origin.overdue_property(&**player.run.borrow()).is_some() {
+    if deadline.is_some() && player.origin.overdue_property(&player.run.borrow()).is_some() {
         return player.stop(Advance::Violation);
     }
     match ended {
-        Advance::Question if player.is_free() => return player.questions.make_optional(&mut **player.run.borrow_mut()),
+        Advance::Question if player.is_free() => return player.questions.make_optional(&mut player.run.borrow_mut()),
         Advance::Reached => playground::perform_planned_act(player),
         _ => {}
     }
@@ -239,7 +239,7 @@ fn end_frame(player: &mut RunPlayer, ended: Advance, has_deadline_or_plan: bool,
 fn advance_skip(player: &mut RunPlayer, at: Micros, until: Micros) -> Advance {
     let mut run = player.run.borrow_mut();
     let end = run.status().next_at.map_or(at, |next| next.max(at));
-    let ended = (player.platform.advance)(&mut **run, end.min(until));
+    let ended = (player.platform.advance)(&mut run, end.min(until));
     let has_arrived = run.status().now > at || run.status().next_at.is_none();
     if has_arrived || !matches!(ended, Advance::Reached | Advance::Budget | Advance::Question) {
         player.clock.end_skip();
@@ -256,13 +256,13 @@ fn advance_at_reading_speed(player: &mut RunPlayer, frame_ms: f64, until: Micros
     let is_suggestion = playground.is_some_and(|playground| playground.is_under_way());
     let length_px = |from, to| if is_suggestion { 0.0 } else { (player.platform.link_length_px)(from, to) };
     let viewing = Viewing { is_catching, until, length_px: &length_px, advance: player.platform.advance };
-    let speed_factor = playground.map_or(1.0, |playground| playground.haste(&**run));
-    player.clock.reading_frame(&mut **run, frame_ms, speed_factor, &viewing)
+    let speed_factor = playground.map_or(1.0, |playground| playground.haste(&run));
+    player.clock.reading_frame(&mut run, frame_ms, speed_factor, &viewing)
 }
 
 /// Autoplay has no armed fault, and the first download is spared that code.
 fn advance_plainly(player: &mut RunPlayer, end: Micros) -> Advance {
-    (player.platform.advance)(&mut **player.run.borrow_mut(), end)
+    (player.platform.advance)(&mut player.run.borrow_mut(), end)
 }
 
 fn advance_steadily(

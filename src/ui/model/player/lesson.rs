@@ -116,7 +116,7 @@ impl LessonModel {
             }
             Command::DismissQuestion => self.pass_question(),
             Command::RepairAndContinue => {
-                let repairs = (player.platform.repairs)(&**player.run.borrow());
+                let repairs = (player.platform.repairs)(&player.run.borrow());
                 acts::inject(player, &repairs);
                 player.refresh();
                 self.carry_out(self.situation().next_in_story());

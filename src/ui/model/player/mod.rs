@@ -205,7 +205,7 @@ impl RunPlayer {
     }
 
     pub fn run_id(&self) -> RunId {
-        let branch = origin::current_branch(&**self.run.borrow());
+        let branch = origin::current_branch(&self.run.borrow());
         RunId { generation: self.generation, branch, autoplay_round: self.autoplay_round }
     }
 
@@ -268,7 +268,7 @@ impl RunPlayer {
     /// Whether the table of the servers' logs is shown beside the stage. That applies to a story about logs, and to its
     /// playground in presenter mode.
     pub fn has_large_logs(&self) -> bool {
-        let is_open_by_default = matches!(LogReader::about(&**self.run.borrow()), Some((_, true)));
+        let is_open_by_default = matches!(LogReader::about(&self.run.borrow()), Some((_, true)));
         let is_presented = self.panels.is_presenting() && self.modes.playground().is_some();
         let has_room = self.modes.shown().mode == Mode::Story || is_presented && !(self.platform.is_phone)();
         is_open_by_default && has_room && self.panels.wants_logs() != Some(false)

@@ -26,13 +26,13 @@ pub struct Origin {
     has_banner: bool,
 }
 
-pub fn current_branch(run: &dyn Session) -> usize {
+pub fn current_branch(run: &Session) -> usize {
     run.branches().iter().position(|branch| branch.current).unwrap_or_default()
 }
 
 impl Origin {
     /// Reads the metadata of somebody else's run, which has just been opened from `route`.
-    pub fn of(route: &LessonRoute, run: &dyn Session) -> Self {
+    pub fn of(route: &LessonRoute, run: &Session) -> Self {
         let mut origin = Self { has_banner: true, ..Self::default() };
         if route.run.is_some() {
             origin.note = route.said.as_deref().and_then(decoded);
@@ -59,12 +59,12 @@ impl Origin {
     }
 
     /// The time of the deadline, if the current branch has one.
-    pub fn deadline_at(&self, run: &dyn Session) -> Option<Micros> {
+    pub fn deadline_at(&self, run: &Session) -> Option<Micros> {
         self.deadline.as_ref().filter(|deadline| deadline.branch == current_branch(run)).map(|deadline| deadline.at)
     }
 
     /// The property that is still pending, if the run is exactly at its deadline.
-    pub fn overdue_property(&self, run: &dyn Session) -> Option<PropertyView> {
+    pub fn overdue_property(&self, run: &Session) -> Option<PropertyView> {
         let deadline = self.deadline.as_ref().filter(|_| self.deadline_at(run) == Some(run.status().now))?;
         run.properties().into_iter().find(|property| {
             let is_pending = property.kind == Kind::Eventually && matches!(property.verdict, Verdict::Pending);
@@ -74,7 +74,7 @@ impl Origin {
 
     /// Sets a deadline at the run's end if `route` names an overdue property, or names a deliberately broken variant of
     /// the protocol whose run has no violation.
-    pub fn read_deadline(&mut self, route: &LessonRoute, run: &dyn Session) {
+    pub fn read_deadline(&mut self, route: &LessonRoute, run: &Session) {
         let is_variant = route.show.as_ref().is_some_and(|name| name.starts_with("variant."));
         let is_violated = run.marks().iter().any(|mark| mark.kind == MarkKind::Violation);
         let at = run.status().known_until;

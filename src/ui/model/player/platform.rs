@@ -5,7 +5,7 @@ use crate::sim::{Input, Micros, NodeId};
 
 pub struct Platform {
     /// Advances a run towards a time, as far as one frame's budget allows.
-    pub advance: fn(&mut dyn Session, Micros) -> Advance,
+    pub advance: fn(&mut Session, Micros) -> Advance,
     /// The real time, in milliseconds.
     pub now_ms: fn() -> f64,
     pub prefers_reduced_motion: fn() -> bool,
@@ -18,7 +18,7 @@ pub struct Platform {
     pub student_seed: fn(u64) -> u64,
     pub random_seed: fn() -> u64,
     /// The inputs that undo all ongoing faults. There are none until `Effect::FetchRepairs` has completed.
-    pub repairs: fn(&dyn Session) -> Vec<Input>,
+    pub repairs: fn(&Session) -> Vec<Input>,
     /// The length of the link between two nodes, as it is drawn.
     pub link_length_px: Box<dyn Fn(NodeId, NodeId) -> f64>,
 }

@@ -90,8 +90,7 @@ pub(super) fn press_suggestion(player: &mut RunPlayer, index: usize) {
         return;
     }
     take_control(player);
-    let result =
-        player.modes.playground_mut().map(|playground| playground.press(&mut **player.run.borrow_mut(), index));
+    let result = player.modes.playground_mut().map(|playground| playground.press(&mut player.run.borrow_mut(), index));
     if result == Some(Tick::Refused) {
         player.outbox.notify(NoticeKind::Info, PlayStrings::of(player.lang).not_possible);
     }
@@ -105,7 +104,7 @@ pub(super) fn press_suggestion(player: &mut RunPlayer, index: usize) {
 pub(super) fn show_side(player: &mut RunPlayer, side: usize) {
     let is_other = player.explanation.playground().is_some_and(|view| view.side != side);
     let Some(playground) = player.modes.playground_mut().filter(|_| is_other) else { return };
-    playground.switch(&mut **player.run.borrow_mut());
+    playground.switch(&mut player.run.borrow_mut());
     take_control(player);
     switching::on_run_changed(player);
     player.sandbox.put_tool_down();
@@ -149,13 +148,13 @@ pub(super) fn seek_outcome(player: &mut RunPlayer) {
 
 /// The time of the next planned act, or of the suggestion's end.
 pub(super) fn planned_at(player: &RunPlayer) -> Option<Micros> {
-    player.modes.playground()?.next_at(&**player.run.borrow())
+    player.modes.playground()?.next_at(&player.run.borrow())
 }
 
 /// Performs a planned act that is due. At a suggestion's end the run pauses, unless the learner's own act has
 /// consequences still to come.
 pub(super) fn perform_planned_act(player: &mut RunPlayer) {
-    let result = player.modes.playground_mut().map(|playground| playground.tick(&mut **player.run.borrow_mut()));
+    let result = player.modes.playground_mut().map(|playground| playground.tick(&mut player.run.borrow_mut()));
     if result == Some(Tick::Refused) {
         player.outbox.notify(NoticeKind::Info, PlayStrings::of(player.lang).not_possible);
     } else if result == Some(Tick::Rests) {

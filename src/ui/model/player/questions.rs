@@ -4,7 +4,6 @@
 
 use crate::session::{PredictionView, Session};
 use crate::sim::Micros;
-use kit::session::Playable;
 
 /// An out-of-range option index. Answering with it reveals the right answer without choosing an option.
 pub const NO_OPTION: usize = usize::MAX;
@@ -12,7 +11,7 @@ pub const NO_OPTION: usize = usize::MAX;
 struct Guess {
     question: PredictionView,
     /// A copy of the run at the question's moment, which computes the right answer.
-    run: Box<dyn Session>,
+    run: Box<Session>,
 }
 
 #[derive(Default)]
@@ -45,9 +44,9 @@ impl Questions {
     }
 
     /// Turns the run's pending question, if it has one, into a guess.
-    pub fn make_optional(&mut self, run: &mut dyn Session) {
+    pub fn make_optional(&mut self, run: &mut Session) {
         if let Some(question) = run.prediction() {
-            self.guess = run.fork().filter(|_| self.are_enabled).map(|run| Guess { question, run });
+            self.guess = self.are_enabled.then(|| Guess { question, run: Box::new(run.fork()) });
             run.pass_question();
         }
     }

@@ -15,7 +15,7 @@ use crate::ui::model::modes::{Authorship, Mode, PLAY_TAB, STORY_TAB};
 use crate::ui::model::prose::QuestionProse;
 use crate::ui::model::stage_tool::DELAY;
 use kit::board::Staging;
-use kit::session::{Playable, TableView, in_flight, remedies};
+use kit::session::{TableView, in_flight, remedies};
 use std::cell::LazyCell;
 use std::rc::Rc;
 
@@ -81,8 +81,8 @@ impl RunPlayer {
         let run = self.run.borrow();
         let is_out_of_time = self.platform.budget(SEARCH_BUDGET_MS);
         let is_comparison_done =
-            self.modes.playground_mut().is_none_or(|playground| playground.work(&**run, &is_out_of_time));
-        let is_complete = is_comparison_done && self.explanation.find_consequences(&**run, &is_out_of_time);
+            self.modes.playground_mut().is_none_or(|playground| playground.work(&run, &is_out_of_time));
+        let is_complete = is_comparison_done && self.explanation.find_consequences(&run, &is_out_of_time);
         if !is_complete {
             self.outbox.emit(Effect::ComputeExplanationSoon);
         }
@@ -91,14 +91,14 @@ impl RunPlayer {
 }
 
 fn refresh_panels(RunPlayer { snapshot, run, modes, course, clock, .. }: &mut RunPlayer) {
-    snapshot.read_panels(&**run.borrow(), modes.shown(), course.as_deref(), clock.is_running());
+    snapshot.read_panels(&run.borrow(), modes.shown(), course.as_deref(), clock.is_running());
 }
 
 /// Finds the question or the violation at which the run is paused.
 fn refresh_interruptions(player: &mut RunPlayer) {
     // Free play does not stop for a question. It offers it as an optional guess.
     if player.is_free() && (!player.questions.is_shown() || player.modes.playground().is_some()) {
-        player.questions.make_optional(&mut **player.run.borrow_mut());
+        player.questions.make_optional(&mut player.run.borrow_mut());
     }
     let mut run = player.run.borrow_mut();
     let asks = player.questions.are_enabled() && !player.modes.is_autoplay();
@@ -106,10 +106,10 @@ fn refresh_interruptions(player: &mut RunPlayer) {
     if player.snapshot.question.is_none() {
         player.questions.show(false);
     }
-    player.snapshot.violation = violation(player, &**run);
+    player.snapshot.violation = violation(player, &run);
 }
 
-fn violation(player: &RunPlayer, run: &dyn Session) -> Option<FailedProperty> {
+fn violation(player: &RunPlayer, run: &Session) -> Option<FailedProperty> {
     // The task's own card tells of a violation that solves it.
     let solves_task = task_end::solved(player).is_some_and(|(_, step)| step == run.status().step);
     if player.clock.is_running() || !player.stops_at_violations || solves_task {
@@ -123,15 +123,15 @@ fn violation(player: &RunPlayer, run: &dyn Session) -> Option<FailedProperty> {
 }
 
 /// Builds the stage's contents, highlighting the nodes that the current card or question is about.
-fn staging(player: &RunPlayer, run: &dyn Session) -> Staging {
+fn staging(player: &RunPlayer, run: &Session) -> Staging {
     let RunPlayer { snapshot, clock, overlays, modes, lang, .. } = player;
     let linger = clock.linger(snapshot.status.now);
     let is_after_card = cards::is_at_summary(player) || snapshot.question.is_some();
     let hidden_card = clock.drive().and_then(Drive::step).filter(|_| !player.is_free());
     let mut staging = match snapshot.staged_card {
-        Some(index) => run.staging(linger, run.card(index, *lang), *lang),
+        Some(index) => run.staging(linger, Some(run.card(index, *lang)), *lang),
         None if is_after_card && modes.shown().mode == Mode::Story => after_card(run, linger, *lang),
-        None => run.staging(linger, hidden_card.and_then(|index| before_card(run, index, *lang)), *lang),
+        None => run.staging(linger, hidden_card.map(|index| before_card(run, index, *lang)), *lang),
     };
     let section = match snapshot.staged_card {
         Some(index) => snapshot.cards.get(index).map(|card| format!("story.{}", card.id)),
@@ -157,7 +157,7 @@ fn staging(player: &RunPlayer, run: &dyn Session) -> Staging {
 }
 
 /// Labels each delayed message with the sum of its delays.
-fn label_delays(run: &dyn Session, staging: &mut Staging) {
+fn label_delays(run: &Session, staging: &mut Staging) {
     let script = LazyCell::new(|| run.script().0);
     // Reading the script is slow, so skip the messages that cannot have been delayed.
     let maybe_delayed = staging.scene.messages.iter().filter(|message| {
@@ -201,7 +201,7 @@ fn refresh_marks(player: &mut RunPlayer) {
     let is_in_column = player.modes.tab() == explanation_tab && !player.panels.has_inspector();
     let is_visible = (is_in_column || player.panels.is_presenting()) && player.note().is_none();
     let offers_repairs = player.is_free() && !player.is_guided();
-    let mut repairs = if offers_repairs { remedies(&**player.run.borrow(), staging, player.lang) } else { Vec::new() };
+    let mut repairs = if offers_repairs { remedies(&player.run.borrow(), staging, player.lang) } else { Vec::new() };
     // Do not offer to repair faults that belong to the playground's set-up.
     repairs.retain(|repair| !player.modes.playground().is_some_and(|playground| playground.undoes_start(repair)));
     let armed = player.sandbox.armed_fault().filter(|_| player.is_free());

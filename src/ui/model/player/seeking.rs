@@ -14,7 +14,7 @@ const LOOK_AHEAD_STEPS: u32 = 20_000;
 const REPLAY_SECONDS_MAX: u64 = 8;
 
 /// Pauses and forgets the clock's target, so that the caller can move the run elsewhere.
-pub fn pause_for_seek(player: &mut RunPlayer) -> RefMut<'_, Box<dyn Session>> {
+pub fn pause_for_seek(player: &mut RunPlayer) -> RefMut<'_, Box<Session>> {
     player.clock.pause(Resume::Manually);
     player.clock.clear_target();
     player.modes.select_card(None);
@@ -66,7 +66,7 @@ pub fn go_to_next_event(player: &mut RunPlayer) {
         player.run.borrow_mut().next_interesting(LOOK_AHEAD_STEPS);
         return;
     }
-    let drive = Drive::to_event(&**player.run.borrow());
+    let drive = Drive::to_event(&player.run.borrow());
     match drive {
         Some(drive) => player.clock.run_to(Target::Drive(drive)),
         None => explain_standstill(player),

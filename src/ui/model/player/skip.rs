@@ -10,7 +10,6 @@ use crate::session::{Advance, Session, short};
 use crate::sim::Micros;
 use crate::strings::PlayStrings;
 use crate::ui::model::modes::TASKS_TAB;
-use kit::session::Playable;
 
 /// A skip in a task gives up after this many *paces*. A pace is the time the system needs to recover from a fault.
 const PACES_MAX: u64 = 12;
@@ -31,7 +30,7 @@ pub struct TaskSkip {
 impl TaskSkip {
     /// Whether the skip should end because a condition has changed. A task with a single condition shows no partial
     /// progress, so its skip also ends at the next mark on the timeline.
-    fn has_arrived(&self, run: &dyn Session) -> bool {
+    fn has_arrived(&self, run: &Session) -> bool {
         let steps = self.start_step..run.status().step;
         let is_at_mark = self.start_conditions.len() == 1 && run.marks().iter().any(|mark| steps.contains(&mark.step));
         is_at_mark || conditions(run, self.task) != self.start_conditions
@@ -39,7 +38,7 @@ impl TaskSkip {
 }
 
 /// Whether each condition of a task is met; `None` for one that cannot be met any more.
-pub fn conditions(run: &dyn Session, task: &str) -> Vec<Option<bool>> {
+pub fn conditions(run: &Session, task: &str) -> Vec<Option<bool>> {
     run.conditions(task, Lang::En).iter().map(|it| (!it.is_lost).then_some(it.is_met)).collect()
 }
 
@@ -79,7 +78,7 @@ fn task_target(player: &RunPlayer) -> Option<Target> {
     if let Some(first) = due_times.next().flatten() {
         return Some(Target::Time(due_times.flatten().fold(first, Micros::max)));
     }
-    let start_conditions = conditions(&**run, task);
+    let start_conditions = conditions(&run, task);
     let skip = TaskSkip { task, start_conditions, start_step: run.status().step, start_at: run.status().now };
     (!all.is_empty()).then_some(Target::TaskChange(skip))
 }
@@ -89,7 +88,7 @@ pub fn task_frame(player: &mut RunPlayer, skip: &TaskSkip) {
     let is_out_of_time = player.platform.budget(BUDGET_MS);
     let pace_us = player.run.borrow().pace().0;
     let frame_end = player.run.borrow().status().now + Micros(pace_us / FRAMES_PER_PACE);
-    while !skip.has_arrived(&**player.run.borrow()) {
+    while !skip.has_arrived(&player.run.borrow()) {
         let status = player.run.borrow().status();
         let give_up_at = skip.start_at + Micros(pace_us * PACES_MAX);
         let Some(next_at) = status.next_at.filter(|at| *at <= give_up_at) else {
@@ -102,7 +101,7 @@ pub fn task_frame(player: &mut RunPlayer, skip: &TaskSkip) {
         let steps_max = 1;
         let ended = player.run.borrow_mut().advance(next_at, steps_max);
         match ended {
-            Advance::Question => player.questions.make_optional(&mut **player.run.borrow_mut()),
+            Advance::Question => player.questions.make_optional(&mut player.run.borrow_mut()),
             Advance::Violation | Advance::Limit => return player.stop(ended),
             _ => {}
         }

@@ -10,7 +10,7 @@ use crate::session::{
 use crate::sim::{Input, NodeId};
 use crate::ui::model::modes::{Mode, OwnedRun};
 use kit::board::Staging;
-use kit::session::{FlightRow, Playable, TableView};
+use kit::session::{FlightRow, TableView};
 use std::rc::Rc;
 
 pub struct Snapshot {
@@ -73,7 +73,7 @@ impl Snapshot {
     }
 
     /// Reads what the panels around the stage show.
-    pub(super) fn read_panels(&mut self, run: &dyn Session, owner: &OwnedRun, course: Option<&Part>, is_playing: bool) {
+    pub(super) fn read_panels(&mut self, run: &Session, owner: &OwnedRun, course: Option<&Part>, is_playing: bool) {
         self.revision = self.revision.wrapping_add(1);
         let nodes = run.nodes();
         if *self.nodes != nodes {
@@ -98,7 +98,7 @@ impl Snapshot {
 
     /// The first client request that the run would accept. If no client has requests, as in Paxos, free play uses a
     /// server's request instead.
-    fn find_main_request(&self, run: &dyn Session, is_free: bool) -> Option<RequestChoice> {
+    fn find_main_request(&self, run: &Session, is_free: bool) -> Option<RequestChoice> {
         let is_from_client =
             |it: &RequestChoice| self.nodes.get(it.node.index()).is_some_and(|(.., is_server)| !is_server);
         let is_possible = |it: &RequestChoice| run.check(&Input::Request(it.node, it.request.clone())).is_ok();
@@ -122,7 +122,7 @@ pub fn set_if_changed<T: PartialEq<New> + ?Sized, New: Into<Rc<T>>>(old: &mut Rc
 
 /// The run's properties. A property may hold only because it exempts faulty nodes. What went wrong on such a node is
 /// then appended to the property's text, so that the learner still sees it.
-fn properties_with_exceptions(run: &dyn Session) -> Vec<PropertyView> {
+fn properties_with_exceptions(run: &Session) -> Vec<PropertyView> {
     let mut properties = run.properties();
     for property in properties.iter_mut().filter(|it| it.verdict == Verdict::Holding) {
         if let Some(exception) = run.exception(property.id) {

@@ -32,9 +32,9 @@ pub fn play_to_next_card(player: &mut RunPlayer) {
     player.run.borrow_mut().pass_question();
     let run = player.run.borrow();
     // Resume an unfinished `Drive`, because a new one would inject the same faults again.
-    if player.clock.drive().is_some_and(|drive| !drive.is_to_event() && !drive.is_there(&**run)) {
+    if player.clock.drive().is_some_and(|drive| !drive.is_to_event() && !drive.is_there(&run)) {
         player.clock.run();
-    } else if let Some(drive) = Drive::begin(&**run) {
+    } else if let Some(drive) = Drive::begin(&run) {
         player.clock.run_to(Target::Drive(drive));
     } else {
         player.clock.end_drive();
@@ -98,7 +98,7 @@ pub fn option_naming(player: &RunPlayer, node: NodeId) -> Option<usize> {
 /// Starts the *Replay without …* that the current card offers. It begins at the time of the previous card.
 pub fn start_replay_without(player: &mut RunPlayer) {
     let Some((offer, lesson)) = cards::offered_replay_without(player).zip(player.modes.lesson()) else { return };
-    let Ok([story, mut replay]) = offer.both(&**player.run.borrow(), lesson.open) else { return };
+    let Ok([story, mut replay]) = offer.both(&player.run.borrow(), lesson.open) else { return };
     let end = replay.status();
     player.replay_without = Some(ReplayWithout {
         card: offer.card,

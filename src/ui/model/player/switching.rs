@@ -203,7 +203,7 @@ pub fn adopt(player: &mut RunPlayer, address: String) {
         return player.outbox.emit(Effect::Navigate(address));
     }
     player.sandbox.forget_skips();
-    player.origin.read_deadline(&route, &**player.run.borrow());
+    player.origin.read_deadline(&route, &player.run.borrow());
     switch(player, Event::Adopt(story.map(Box::new)));
     apply_interruptions(player);
     player.outbox.notify_of_branch(&player.run.borrow().branches(), player.strings());
@@ -229,7 +229,7 @@ pub fn undo(player: &mut RunPlayer) {
 
 pub fn undo_act(player: &mut RunPlayer) {
     if let Some(playground) = player.modes.playground_mut() {
-        playground.undo(&mut **player.run.borrow_mut());
+        playground.undo(&mut player.run.borrow_mut());
     } else if let Some(report) = player.explanation.report().filter(|report| report.is_own) {
         let (step, at) = report.last;
         player.modes.take_back(step, at);
@@ -248,7 +248,7 @@ pub fn undo_act(player: &mut RunPlayer) {
 /// Undoes acts until all conditions of a task can be met again. If no act is left to undo, restarts the task.
 pub fn undo_until_solvable(player: &mut RunPlayer, task: &str) {
     const UNMEETABLE: Option<bool> = None;
-    while skip::conditions(&**player.run.borrow(), task).contains(&UNMEETABLE) {
+    while skip::conditions(&player.run.borrow(), task).contains(&UNMEETABLE) {
         let step_before = player.run.borrow().status().step;
         undo_act(player);
         let has_gone_back = player.run.borrow().status().step < step_before;

@@ -6,7 +6,6 @@ use crate::i18n::{Lang, fill};
 use crate::session::Session;
 use crate::ui::model::modes::TASKS_TAB;
 use kit::board::plain_text;
-use kit::session::Playable;
 use std::rc::Rc;
 
 /// What solved a task, as lines in each of [`Lang::ALL`]. They are empty if the run was not seen at that step.
@@ -55,7 +54,7 @@ pub fn notice(player: &mut RunPlayer) -> bool {
 }
 
 /// The violation of this step, or else the task's conditions.
-fn evidence(run: &dyn Session, task: &str, lang: Lang) -> Vec<String> {
+fn evidence(run: &Session, task: &str, lang: Lang) -> Vec<String> {
     match run.just_broken().map(|property| property.verdict) {
         Some(Verdict::Violated(_, text)) => vec![text.get(lang).to_owned()],
         _ => run.conditions(task, lang).into_iter().map(|condition| condition.words).collect(),

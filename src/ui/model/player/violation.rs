@@ -53,7 +53,7 @@ impl FailedProperty {
     }
 
     /// Describes an *eventually* property that is still pending at its deadline.
-    pub fn overdue(property: &PropertyView, run: &dyn Session, lang: Lang) -> Option<Self> {
+    pub fn overdue(property: &PropertyView, run: &Session, lang: Lang) -> Option<Self> {
         let now = run.status().now.to_string();
         Some(Self {
             headline: headline(property, lang),

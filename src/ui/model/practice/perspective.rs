@@ -56,8 +56,8 @@ pub fn label(Capsule { verb, chip, .. }: Capsule) -> String {
 
 impl<'a> Perspective<'a> {
     /// Reads the node's events from the trace, back to its last start. `None` if the run has no such node.
-    pub fn of(run: &'a dyn Session, me: NodeId, lang: Lang) -> Option<Self> {
-        let reader = RunReader::of(run)?;
+    pub fn of(run: &'a Session, me: NodeId, lang: Lang) -> Option<Self> {
+        let reader = RunReader::of(run);
         let mut others = Vec::from_iter(run.nodes().into_iter().map(|(id, ..)| id));
         others.remove(others.iter().position(|id| *id == me)?);
         let mut perspective = Self { reader, me, others, now: run.status().now, lang, events: Vec::new() };

@@ -40,7 +40,7 @@ impl Picture {
         let deciding: Deciding = if is_answered { &question.explanation.deciding } else { &[] };
         let (form, event) = (question.kind().form, fields(&prompt.event, deciding, *lang));
         let Some(perspective) =
-            Perspective::of(&*question.run, question.marked.me, *lang).filter(|_| form != Form::WorkOut)
+            Perspective::of(&question.run, question.marked.me, *lang).filter(|_| form != Form::WorkOut)
         else {
             // A calculation shows only its given values.
             let values =
@@ -97,7 +97,7 @@ impl Picture {
     }
 
     /// The picture for *See as this node*. `None` if the run has no such node.
-    pub fn of_node(run: &dyn Session, me: NodeId, lang: Lang) -> Option<Self> {
+    pub fn of_node(run: &Session, me: NodeId, lang: Lang) -> Option<Self> {
         let perspective = Perspective::of(run, me, lang)?;
         let state = perspective.reader.own_state(me, lang);
         let mut rows = Vec::from_iter(

@@ -154,7 +154,7 @@ fn every_question_is_drawn_and_reveals_nothing_until_it_is_answered() {
             let twin = Question::new(practice, Moment { link, ..moment }, lang);
             assert_eq!((&question.prompt, &open), (&twin.prompt, &Picture::of_question(&twin, false)), "{id}");
             assert_ne!(question.marked.truth, twin.marked.truth, "{id}");
-            let as_node = |it: &Question| Picture::of_node(&*it.run, it.marked.me, lang).unwrap();
+            let as_node = |it: &Question| Picture::of_node(&it.run, it.marked.me, lang).unwrap();
             assert_eq!(as_node(&question), as_node(&twin), "{id}");
         }
     }
@@ -163,7 +163,7 @@ fn every_question_is_drawn_and_reveals_nothing_until_it_is_answered() {
 /// A node cannot notice at once that all others have lost their memory, their disks and their links.
 #[test]
 fn no_node_of_any_lesson_sees_a_fault_that_has_not_reached_it() {
-    use crate::session::{Params, Playable};
+    use crate::session::Params;
     use crate::sim::{Input, NodeFault};
     let mut leaks = BTreeSet::new();
     for lesson in crate::lessons::all() {
@@ -176,7 +176,7 @@ fn no_node_of_any_lesson_sees_a_fault_that_has_not_reached_it() {
             }
             let nodes = Vec::from_iter(run.nodes().into_iter().map(|(id, ..)| id));
             for me in nodes.iter().copied().filter(|id| id.index() < 6 || id.index() + 3 > nodes.len()) {
-                let mut other = run.fork().unwrap();
+                let mut other = Box::new(run.fork());
                 other.inject(Input::Partition(nodes.iter().map(|id| vec![*id]).collect())).unwrap();
                 for node in nodes.iter().filter(|id| **id != me) {
                     // A node without a disk refuses the last two.
@@ -184,7 +184,7 @@ fn no_node_of_any_lesson_sees_a_fault_that_has_not_reached_it() {
                         let _ = other.inject(Input::node(*node, fault));
                     }
                 }
-                let [one, two] = [&run, &other].map(|it| format!("{:?}", Picture::of_node(&**it, me, En).unwrap()));
+                let [one, two] = [&run, &other].map(|it| format!("{:?}", Picture::of_node(it, me, En).unwrap()));
                 let difference = one.split("<dt>").zip(two.split("<dt>")).find(|(a, b)| a != b);
                 leaks.extend(difference.map(|(a, b)| format!("{}: {a:.90} / {b:.90}", lesson.about.id)));
             }

@@ -8,7 +8,7 @@ use super::perspective::{Perspective, label};
 use crate::i18n::say;
 use crate::questions::Question;
 use crate::questions::Told;
-use crate::session::{EventKind, Playable, Rank, RecordHead};
+use crate::session::{EventKind, Rank, RecordHead};
 use crate::sim::{Input, MessageFault, Micros, NodeId};
 use practice::Moment;
 

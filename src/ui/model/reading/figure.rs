@@ -6,7 +6,7 @@ use crate::session::Session;
 use crate::sim::Micros;
 use crate::ui::model::run::{OpenedRun, cell};
 use kit::board::{Board, Card, Layout, Showing, Staging};
-use kit::session::{LogReader, Playable};
+use kit::session::LogReader;
 use std::rc::Rc;
 
 /// The stage of a phone, on which the tests of every lesson find all its cards readable.
@@ -60,7 +60,7 @@ pub struct Logs {
 
 impl Column<'_> {
     /// The figure of a run's present moment, with the pins of a card and the nodes that a section of the prose names.
-    pub fn figure(self, run: &dyn Session, card: Card, section: &str) -> Figure {
+    pub fn figure(self, run: &Session, card: Card, section: &str) -> Figure {
         let (mut staging, now) = (run.staging(Micros::ZERO, Some(card), self.lang), run.status().now);
         staging.show_named((self.text_of)(section));
         let board = self.board(&staging, now);
@@ -76,7 +76,7 @@ impl Column<'_> {
                 .into(),
             size: Point { x: area.size.x * zoom, y: area.size.y * zoom },
             words: self.alt_text(&board),
-            chart: run.chart_in(stretch, self.lang).map(|chart| (chart, stretch)),
+            chart: run.chart_in(Some(stretch), self.lang).map(|chart| (chart, stretch)),
             chart_pins: staging.card.as_ref().map_or_else(Vec::new, Card::chart_pins),
             logs: self.logs(run, staging),
         }
@@ -105,9 +105,13 @@ impl Column<'_> {
         Vec::from_iter(all.filter(|words| !words.is_empty())).join(self.lang.pick("; ", "；"))
     }
 
-    fn logs(self, run: &dyn Session, staging: Staging) -> Option<Logs> {
+    fn logs(self, run: &Session, staging: Staging) -> Option<Logs> {
         LogReader::about(run).filter(|(_, is_open_by_default)| *is_open_by_default)?;
-        Some(Logs { run: OpenedRun(cell(run.fork()?)), staging: Rc::new(staging), width_px: self.width - MARGIN })
+        Some(Logs {
+            run: OpenedRun(cell(Box::new(run.fork()))),
+            staging: Rc::new(staging),
+            width_px: self.width - MARGIN,
+        })
     }
 }
 

@@ -13,7 +13,6 @@ use crate::lessons::Opening;
 use crate::session::{Params, PredictionView, Session};
 use crate::sim::{Input, Micros};
 use kit::board;
-use kit::session::Playable;
 use std::rc::Rc;
 
 /// A card or a question.
@@ -49,7 +48,7 @@ pub struct Replay {
 /// Reads one story, a passage at a time.
 pub struct StoryReader {
     lesson: &'static Opening,
-    run: Box<dyn Session>,
+    run: Box<Session>,
     walk: Walk,
     /// The length of the run's script at the previous passage.
     act_count: usize,
@@ -64,19 +63,19 @@ impl StoryReader {
     }
 
     pub fn next(&mut self, column: Column) -> Option<Passage> {
-        let stop = self.walk.next(&mut *self.run)?;
+        let stop = self.walk.next(&mut self.run)?;
         let act_count = self.run.script().0.len();
         let has_acted = core::mem::replace(&mut self.act_count, act_count) != act_count;
         let Stop::Card(index) = stop else {
-            let figure = has_acted.then(|| column.figure(&*self.run, involved(&*self.run), ""));
+            let figure = has_acted.then(|| column.figure(&self.run, involved(&self.run), ""));
             // Any option will do: answering makes the run compute the right one.
             self.run.answer(0);
             return Some(Passage::Question(Rc::new(Question { view: self.run.prediction()?, figure })));
         };
-        let (id, card) = (self.run.story()[index].id, self.run.card(index, column.lang)?);
+        let (id, card) = (self.run.story()[index].id, self.run.card(index, column.lang));
         Some(Passage::Card(Rc::new(Card {
             id,
-            figure: column.figure(&*self.run, card, &format!("story.{id}")),
+            figure: column.figure(&self.run, card, &format!("story.{id}")),
             replay: self.replay(id, column),
         })))
     }
@@ -88,15 +87,15 @@ impl StoryReader {
 
     fn replay(&self, card: &str, column: Column) -> Option<Replay> {
         let without = self.run.without().iter().find(|it| it.card == card)?;
-        let both = without.both(&*self.run, self.lesson.open).ok()?;
+        let both = without.both(&self.run, self.lesson.open).ok()?;
         let outcomes = both.each_ref().map(|run| run.outcome(card, column.lang));
         let [_, replay] = &both;
-        Some(Replay { figure: column.figure(&**replay, involved(&**replay), ""), outcomes })
+        Some(Replay { figure: column.figure(replay, involved(replay), ""), outcomes })
     }
 }
 
 /// A card that highlights every node that has had a request, or has sent or been sent a message.
-fn involved(run: &dyn Session) -> board::Card {
+fn involved(run: &Session) -> board::Card {
     let messages = run.space_time(Micros::ZERO, run.status().now, usize::MAX).arrows;
     let requested = run.script().0.into_iter().filter_map(|act| match act.input {
         Input::Request(node, _) => Some(node),

@@ -12,14 +12,14 @@ fn column(width: f64, lang: Lang) -> Column<'static> {
 }
 
 /// A story as the page plays it, at sixty frames a second.
-fn played(lesson: &'static Entry, place: usize) -> Box<dyn Session> {
+fn played(lesson: &'static Entry, place: usize) -> Box<Session> {
     let mut run = StoryReader::new(lesson.opening, place, 1).unwrap().run;
-    while press(&mut *run).is_some() {}
+    while press(&mut run).is_some() {}
     run
 }
 
 /// The questions that a run has met. Their steps depend on the frames at which the story acts.
-fn questions(run: &dyn Session) -> BTreeSet<usize> {
+fn questions(run: &Session) -> BTreeSet<usize> {
     run.questions_met().into_iter().map(|(index, _)| index).collect()
 }
 
@@ -34,7 +34,7 @@ fn every_story_is_read_as_the_page_plays_it_and_each_figure_is_legible() {
                 match passage {
                     Passage::Card(card) => {
                         let (run, at) = (&*reader.run, reader.run.story().iter().position(|it| it.id == card.id));
-                        let staging = run.staging(Micros::ZERO, run.card(at.unwrap(), column.lang), column.lang);
+                        let staging = run.staging(Micros::ZERO, Some(run.card(at.unwrap(), column.lang)), column.lang);
                         assert_eq!(column.board(&staging, run.status().now).flaws(), [""; 0], "{id}: {}", card.id);
                         let pins = card.figure.svg.matches("<g class=\"pin\">").count()
                             + card.figure.chart_pins.iter().flatten().count();
@@ -54,7 +54,7 @@ fn every_story_is_read_as_the_page_plays_it_and_each_figure_is_legible() {
                 }
             }
             assert!(reader.is_at_end(), "{id}, story {place}");
-            assert_eq!(questions(&*reader.run), questions(&*played(lesson, place)), "{id}, story {place}");
+            assert_eq!(questions(&reader.run), questions(&played(lesson, place)), "{id}, story {place}");
         }
         let is_of_story = |name: &&str| name.starts_with("story.") || name.starts_with("without.");
         let written = prose(id, Lang::En).iter().map(|section| section.0).filter(is_of_story);

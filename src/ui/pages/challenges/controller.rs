@@ -341,7 +341,7 @@ impl Controller {
     }
 
     /// The run that the stage shows.
-    pub fn shown(&self) -> &dyn Session {
+    pub fn shown(&self) -> &Session {
         let playing = self.playback.as_ref().map(|playback| &*playback.run);
         playing.or(self.replay().map(|replay| &*replay.run)).unwrap_or(self.shown_attempt().run())
     }

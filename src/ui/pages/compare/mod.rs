@@ -327,7 +327,7 @@ impl Compare {
 /// The costs and results of each run.
 fn costs_table(lang: Lang, runs: &SideBySide, shown: &ShownComparison, on_open: &Callback<usize>) -> Html {
     let lab = LabStrings::of(lang);
-    let row = |(index, ((run, tally), name)): (usize, ((&dyn Session, &Tally), &String))| {
+    let row = |(index, ((run, tally), name)): (usize, ((&Session, &Tally), &String))| {
         let now = run.status().now;
         let bytes_per_answer = tally.bytes.checked_div(tally.answers.into());
         html! {

@@ -69,7 +69,7 @@ impl Watched {
             Ownership::Original => Verdict::Original,
             Ownership::Own => Verdict::Pending,
             Ownership::OwnEnded(_) => {
-                Verdict::Own(Trial::of_run(&**self.stage.run.0.borrow()).judged_by(self.cell.targets).cell())
+                Verdict::Own(Trial::of_run(&self.stage.run.0.borrow()).judged_by(self.cell.targets).cell())
             }
         };
     }

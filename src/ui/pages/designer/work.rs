@@ -120,7 +120,7 @@ fn search(choices: Choices, needs_bad_disk: bool, send: &dyn Fn(News)) -> Option
         words,
         parts: parts.into_iter().map(Part::from).collect(),
     };
-    let faults = Trial::of_run(&*run).faults(&|part, lang| words::in_sentence(part.into(), choices, lang));
+    let faults = Trial::of_run(&run).faults(&|part, lang| words::in_sentence(part.into(), choices, lang));
     let faults = faults.into_iter().map(to_found_fault).collect();
     Some(Find { link, faults, needs_bad_disk })
 }

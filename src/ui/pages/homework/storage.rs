@@ -18,7 +18,6 @@ use crate::ui::browser::{enrolment, storage};
 use crate::ui::site::hand_in::{name, set_name};
 use crate::ui::site::map::LAST_COURSE;
 use crate::ui::site::progress::{keep, solved_before};
-use kit::session::Playable;
 
 /// The keys of the settings, which say nothing of a reader's work.
 const SETTINGS: [&str; 7] = ["coached", "inside", "keys", "lang", "open", "theme", "workshop.plain"];

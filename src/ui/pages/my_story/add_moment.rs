@@ -15,7 +15,6 @@ use crate::ui::model::player::cards;
 use crate::ui::site::my_story::library;
 use crate::ui::widgets::dialog::Dialog;
 use kit::board::plain_text;
-use kit::session::Playable;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -36,7 +35,7 @@ fn sentence(html: &str) -> String {
 /// The run's current state as a `Moment`, prefilled with the story card's text or else the last act's consequences.
 fn current_moment(view: &View) -> Result<Moment, LinkError> {
     // Forking drops everything after the current step, which would only lengthen the link.
-    let run = view.player.run().borrow().fork().ok_or(LinkError::Refused)?.link()?;
+    let run = view.player.run().borrow().fork().link()?;
     let card = cards::paused_at(view.player).map(|index| format!("story.{}", view.snapshot.cards[index].id));
     if let Some((title, html)) = card.and_then(|id| view.player.prose()?.get(&id)) {
         // A card's sentences are list items. `has_numbers` keeps their numbered pins on the stage.

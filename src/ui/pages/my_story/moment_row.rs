@@ -29,7 +29,7 @@ pub struct Props {
     pub on: Callback<Change>,
 }
 
-fn picture(run: &dyn Session, moment: &Moment, lang: Lang) -> String {
+fn picture(run: &Session, moment: &Moment, lang: Lang) -> String {
     let (staging, mut layout) = (run.staging(Micros::ZERO, card(run, moment, lang), lang), Layout::default());
     layout.update(&staging, STAGE);
     let now = run.status().now;
@@ -47,7 +47,7 @@ pub fn MomentRow(Props { moment, slot, index, is_last, on }: &Props) -> Html {
         spawn_local(async move {
             let run = replay(&moment, &row).await;
             let thumbnail =
-                run.map(|run| (picture(&*run, &moment, lang).into(), moment.has_dangling_pointer(&*run, lang)));
+                run.map(|run| (picture(&run, &moment, lang).into(), moment.has_dangling_pointer(&run, lang)));
             row.upgrade().inspect(|row| row.set(thumbnail.unwrap_or_default()));
         });
         move || drop(set)

@@ -35,7 +35,7 @@ enum Selection {
 
 /// Replays the moment's run in the background. The state is `None` until that has finished.
 #[hook]
-fn use_run(moment: Moment) -> UseStateHandle<Option<Box<dyn Session>>> {
+fn use_run(moment: Moment) -> UseStateHandle<Option<Box<Session>>> {
     let run = use_state(|| None);
     let set = Rc::new(run.setter());
     use_effect_with(moment.run.clone(), move |_| {
@@ -52,7 +52,7 @@ fn use_run(moment: Moment) -> UseStateHandle<Option<Box<dyn Session>>> {
 }
 
 /// What the stage draws. While a pointer is being chosen nothing fades, so that everything can be seen and pressed.
-fn staging(run: &dyn Session, moment: &Moment, is_choosing: bool, lang: Lang) -> Staging {
+fn staging(run: &Session, moment: &Moment, is_choosing: bool, lang: Lang) -> Staging {
     let mut card = if is_choosing { moment.pointer_card(run, lang) } else { card(run, moment, lang) };
     if let Some(card) = card.as_mut().filter(|_| is_choosing) {
         // A card that is reached dims what it does not point at. `others` lists the further nodes to draw.
@@ -63,7 +63,7 @@ fn staging(run: &dyn Session, moment: &Moment, is_choosing: bool, lang: Lang) ->
 }
 
 /// The stage ignores a press on a message that was just lost, so the latest few get buttons.
-fn lost_messages(run: &dyn Session, on_pick: &Callback<Thing>, lang: Lang) -> Html {
+fn lost_messages(run: &Session, on_pick: &Callback<Thing>, lang: Lang) -> Html {
     let messages = run.scene(linger(run), lang).messages;
     let lost = messages.iter().rev().filter(|it| it.lost.is_some()).map(|it| Thing::Message(it.id));
     let button = |message: Thing| {

@@ -22,7 +22,6 @@ use crate::ui::model::my_story::{Moment, Phase, Position, Story, leads_to};
 use crate::ui::model::player::{PageKind, RunPlayer};
 use crate::ui::model::run::{OpenedRun, RunCell, cell};
 use crate::ui::widgets::icons::{Sign, icon};
-use kit::session::Playable;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -127,7 +126,7 @@ impl Presentation {
             Rc::make_mut(&mut view.staging).card.get_or_insert_default().pins.insert(line_count, None);
         }
         if shows_text && moment.has_pointers() {
-            Rc::make_mut(&mut view.staging).card = moment.pointer_card(&**self.player.run().borrow(), view.lang);
+            Rc::make_mut(&mut view.staging).card = moment.pointer_card(&self.player.run().borrow(), view.lang);
         }
     }
 
@@ -147,10 +146,10 @@ impl Presentation {
         self.position = position;
         props.on_turn.emit(position.number(&props.story));
         let index = self.index(props);
-        let Some(mut run) = props.runs[index].0.borrow().fork() else { return };
+        let mut run = Box::new(props.runs[index].0.borrow().fork());
         let end = run.status();
         let previous = props.runs[previous_index].0.borrow();
-        let is_continuation = index == previous_index + 1 && leads_to(&**previous, &*run);
+        let is_continuation = index == previous_index + 1 && leads_to(&previous, &run);
         if is_continuation {
             // Rewind to the previous moment: first to its step, and then to its time, with a budget of no steps.
             run.seek(previous.status().step);

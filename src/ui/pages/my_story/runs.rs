@@ -6,12 +6,11 @@ use crate::ui::browser::chunks::{self, Chunk};
 use crate::ui::browser::deferred::{Slice, next_task};
 use crate::ui::model::my_story::Moment;
 use kit::board::Card;
-use kit::session::Playable;
 use std::rc::Weak;
 
 /// The run at this moment. `None` if it cannot be opened, or the `page` that wants it is gone.
 /// It is replayed in slices, since a link can ask for seconds of work.
-pub async fn replay<T>(moment: &Moment, page: &Weak<T>) -> Option<Box<dyn Session>> {
+pub async fn replay<T>(moment: &Moment, page: &Weak<T>) -> Option<Box<Session>> {
     let lesson = moment.lesson()?;
     Chunk::Lesson(lesson).fetch().await.ok()?;
     let (mut run, mut slice) = ((chunks::opening(lesson)?.load_link)(&moment.run).ok()?, Slice::begin());
@@ -27,12 +26,12 @@ pub async fn replay<T>(moment: &Moment, page: &Weak<T>) -> Option<Box<dyn Sessio
 
 /// The card whose pins the picture shows. With `has_numbers` it is the lesson's own card at this time, and otherwise
 /// one made from the teacher's pointers.
-pub fn card(run: &dyn Session, moment: &Moment, lang: Lang) -> Option<Card> {
+pub fn card(run: &Session, moment: &Moment, lang: Lang) -> Option<Card> {
     if !moment.has_numbers {
         return moment.pointer_card(run, lang);
     }
     let index = run.story().iter().rposition(|card| card.reached.is_some_and(|(_, at)| at == run.status().now))?;
-    let mut card = run.card(index, lang)?;
+    let mut card = run.card(index, lang);
     // No pin after a `None` is drawn, so there is at most one for each of the teacher's sentences.
     card.pins.insert(moment.sentences().count().min(card.pins.len()), None);
     Some(card)

@@ -48,7 +48,7 @@ pub struct Props {
 }
 
 /// The interpreter, and the run of a link with its program.
-type Loaded = (Python, Option<(Box<dyn Session>, Program)>);
+type Loaded = (Python, Option<(Box<Session>, Program)>);
 
 pub enum Msg {
     Load,
@@ -261,7 +261,7 @@ impl Controller {
         self.staged.as_ref().map(|staged| &*staged.source) != clean.as_deref()
     }
 
-    fn begin(&mut self, ctx: &Context<Self>, python: Python, run: Option<(Box<dyn Session>, Program)>) {
+    fn begin(&mut self, ctx: &Context<Self>, python: Python, run: Option<(Box<Session>, Program)>) {
         (self.python, self.status) = (Some(python), Status::Free);
         match run {
             Some((run, program)) => self.stage(ctx, run, &program, Start::Paused),
@@ -284,7 +284,7 @@ impl Controller {
         compiled.map_err(|error| self.status = Status::Refused(error)).ok()
     }
 
-    fn stage(&mut self, ctx: &Context<Self>, run: Box<dyn Session>, program: &Program, mut start: Start) {
+    fn stage(&mut self, ctx: &Context<Self>, run: Box<Session>, program: &Program, mut start: Start) {
         let has_interpreter_failed = self.python.as_ref().is_some_and(|python| python.runtime().take_failure());
         if has_interpreter_failed {
             self.status = Status::Unavailable;
@@ -299,7 +299,7 @@ impl Controller {
         let mut tracing = Tracing::new(program);
         // The debugger explains a failure while the run plays towards it, so the run is traced first. If that takes too
         // long, the run stays paused at its end.
-        if start == Start::Replaying && !tracing.follow_briefly(&*run) {
+        if start == Start::Replaying && !tracing.follow_briefly(&run) {
             start = Start::Paused;
         }
         self.staged = Some(Staged {
@@ -332,7 +332,7 @@ impl Controller {
         };
         if let Some(staged) = self.staged.as_ref().filter(|_| is_newly_broken && can_report) {
             self.status = Status::Free;
-            let (scenario, is_partial) = Scenario::of(&**staged.run.0.borrow());
+            let (scenario, is_partial) = Scenario::of(&staged.run.0.borrow());
             // A failure at time zero means that the program did not start. It must not replace the remembered one.
             if scenario.until > Micros::ZERO {
                 self.failure = Some(LastFailure { scenario, is_partial });

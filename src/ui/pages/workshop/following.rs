@@ -99,7 +99,7 @@ impl Controller {
             return;
         };
         let (run, is_broken) = (staged.run.0.borrow(), self.moment.broken.is_some());
-        staged.tracing.follow(&**run, is_broken, Slice::begin());
+        staged.tracing.follow(&run, is_broken, Slice::begin());
         if staged.tracing.is_behind && !self.following.is_catching_up {
             self.following.is_catching_up = true;
             ctx.link().send_future(async {

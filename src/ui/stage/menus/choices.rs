@@ -15,7 +15,6 @@ use crate::strings::values::input_error;
 use crate::ui::model::requests::addressed_to;
 use crate::ui::model::stage_tool::DELAY;
 use crate::ui::stage::Pick;
-use kit::session::Playable;
 
 const PPM_PER_PERCENT: u16 = 10_000;
 const MINUTE_MS: i64 = 60_000;
@@ -25,7 +24,7 @@ static SEND_HERE: Text = Text::new("Send a request here", "把请求发到这里
 
 /// Builds the items of the menu of `pick`. An item that the run would refuse now carries the reason.
 pub(super) struct ItemBuilder<'a> {
-    pub session: &'a dyn Session,
+    pub session: &'a Session,
     pub pick: Pick,
     pub lang: Lang,
 }
@@ -151,7 +150,7 @@ fn lie_group(builder: &ItemBuilder<'_>, id: NodeId) -> Group {
 
 /// A link's settings, with the values that it has from one node to the other. Their inputs set both directions.
 pub(super) fn link_groups(builder: &ItemBuilder<'_>, from: NodeId, to: NodeId) -> Vec<Group> {
-    let Some(now) = builder.session.link_settings(from, to) else { return Vec::new() };
+    let now = builder.session.link_settings(from, to);
     let percent = |ppm: u32, make| Amount {
         unit: "%",
         value: i64::from(ppm / u32::from(PPM_PER_PERCENT)),

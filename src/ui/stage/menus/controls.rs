@@ -45,7 +45,7 @@ impl MenuContext {
     }
 
     pub(super) fn menu(&self, pick: Pick) -> Option<Menu> {
-        super::menu(&**self.run.0.borrow(), &self.staging.scene, pick, self.lang)
+        super::menu(&self.run.0.borrow(), &self.staging.scene, pick, self.lang)
     }
 
     pub(super) fn name(&self, id: NodeId) -> String {
@@ -85,7 +85,7 @@ impl MenuContext {
 
     /// The button that opens the partition chooser, with this node and its own clients on one side.
     fn cut_off(&self, id: NodeId) -> Html {
-        let side = with_own_clients(&**self.run.0.borrow(), &self.staging.scene, id);
+        let side = with_own_clients(&self.run.0.borrow(), &self.staging.scene, id);
         html! {
             <button key="cut-off" type="button" class="btn quick" onclick={self.send(Command::SetPartitionSide(side))}>
                 { strokes(PARTED) }{ self.strings().cut_off }

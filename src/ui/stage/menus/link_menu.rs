@@ -87,7 +87,7 @@ fn setting_fields(context: &MenuContext, direction: Direction) -> Html {
     let context = restricted_to(direction, context);
     let run = context.run.0.borrow();
     let link = Pick::Link(from, to);
-    let builder = ItemBuilder { session: &**run, pick: link, lang: context.lang };
+    let builder = ItemBuilder { session: &run, pick: link, lang: context.lang };
     let settings = |from, to| link_groups(&builder, from, to).into_iter().flat_map(|group| group.items);
     let fields = settings(from, to).zip(settings(to, from)).filter_map(|(forward, reverse)| {
         let Kind::Amount(amount) = forward.kind else { return None };

@@ -118,7 +118,7 @@ impl PartialEq for Amount {
 }
 
 /// The menu of a thing; `None` when it is not on the stage.
-pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Option<Menu> {
+pub fn menu(session: &Session, scene: &Scene, pick: Pick, lang: Lang) -> Option<Menu> {
     let builder = ItemBuilder { session, pick, lang };
     let menu = match pick {
         Pick::Node(id) => {
@@ -165,7 +165,7 @@ pub fn menu(session: &dyn Session, scene: &Scene, pick: Pick, lang: Lang) -> Opt
 }
 
 /// A node's description. If it lacks a role, the State tab's role is inserted, or else "server" or "client".
-fn node_detail(session: &dyn Session, node: &SceneNode, lang: Lang) -> String {
+fn node_detail(session: &Session, node: &SceneNode, lang: Lang) -> String {
     if !node.glance.role.is_empty() || node.vital == Vital::Down {
         return node.words.clone();
     }

@@ -79,7 +79,7 @@ pub(super) fn of_node(builder: &ItemBuilder<'_>, scene: &Scene, id: NodeId) -> V
 
 /// The nodes to cut off together with `id`, including itself. If every client is linked to exactly one node (its home),
 /// and not all of them to `id`, then the clients of `id` stay on its side.
-pub(super) fn with_own_clients(run: &dyn Session, scene: &Scene, id: NodeId) -> Vec<NodeId> {
+pub(super) fn with_own_clients(run: &Session, scene: &Scene, id: NodeId) -> Vec<NodeId> {
     let home = |client: NodeId| {
         let mut links = scene.links.iter().filter(|link| link.a == client || link.b == client);
         let only = links.next().filter(|_| links.next().is_none())?;

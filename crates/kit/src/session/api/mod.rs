@@ -2,5 +2,4 @@
 
 pub(super) mod history;
 pub(super) mod limits;
-pub(super) mod session;
 pub(super) mod views;

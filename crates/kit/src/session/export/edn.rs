@@ -6,9 +6,9 @@
 use super::quoted;
 use crate::register;
 use crate::session::api::history::{Operation, Outcome};
-use crate::session::api::session::Session;
 use crate::session::api::views::EventKind;
 use crate::session::lesson::declarations::Returned;
+use crate::session::run::session::Session;
 use engine::i18n::Lang;
 use engine::protocols::register::Reply;
 use engine::sim::{Micros, RecordId};
@@ -37,7 +37,7 @@ struct Call<'a> {
 }
 
 /// The keys that clients used.
-pub fn keys(run: &dyn Session) -> Vec<String> {
+pub fn keys(run: &Session) -> Vec<String> {
     let operations = run.history(usize::MAX, Lang::En);
     let is_for_knossos = false;
     let keys = operations.iter().filter_map(|operation| call(operation, is_for_knossos).key);
@@ -46,7 +46,7 @@ pub fn keys(run: &dyn Session) -> Vec<String> {
 }
 
 /// The whole history, or that of one key as the history of a single register.
-pub fn history(run: &dyn Session, only_key: Option<&str>) -> String {
+pub fn history(run: &Session, only_key: Option<&str>) -> String {
     let operations = run.history(usize::MAX, Lang::En);
     let mut calls = Vec::new();
     for operation in &operations {
@@ -101,7 +101,7 @@ impl Processes {
 }
 
 /// All invocations and completions in order, each as (record to sort by, index in `calls`, time, is a completion).
-fn in_order(run: &dyn Session, calls: &[Call]) -> BTreeSet<(RecordId, usize, Micros, bool)> {
+fn in_order(run: &Session, calls: &[Call]) -> BTreeSet<(RecordId, usize, Micros, bool)> {
     let rows = run.events(None, usize::MAX, None, &[EventKind::Client], Lang::En);
     let handlers: BTreeMap<RecordId, RecordId> = rows.iter().filter_map(|row| Some((row.id, row.cause?))).collect();
     let mut events = BTreeSet::new();

@@ -9,8 +9,8 @@ pub use edn::keys;
 pub use mermaid::TEXT_MAX as MERMAID_TEXT_MAX;
 pub use notes::note_values;
 
-use crate::session::api::session::Session;
 use crate::session::api::views::{EventKind, EventRow, SpaceTimeArrow};
+use crate::session::run::session::Session;
 use engine::i18n::Lang;
 use engine::sim::{MessageId, Micros, NodeId, RecordId};
 use std::collections::BTreeMap;
@@ -84,12 +84,12 @@ pub struct Exported {
 
 /// Exports the run up to its present moment. Events are described in `lang`, except in the history, whose format has
 /// its own vocabulary.
-pub fn export(run: &dyn Session, format: Format, lang: Lang) -> String {
+pub fn export(run: &Session, format: Format, lang: Lang) -> String {
     exported(run, format, lang).text
 }
 
 /// [`export`], with its caveat.
-pub fn exported(run: &dyn Session, format: Format, lang: Lang) -> Exported {
+pub fn exported(run: &Session, format: Format, lang: Lang) -> Exported {
     let arrows = arrows(run);
     let mut fits_until = None;
     let text = match format {
@@ -115,12 +115,12 @@ pub fn exported(run: &dyn Session, format: Format, lang: Lang) -> Exported {
 }
 
 /// The history of one of [`keys`] in EDN, as that of a single register. Knossos's command line reads only these.
-pub fn history_of_key(run: &dyn Session, key: &str) -> String {
+pub fn history_of_key(run: &Session, key: &str) -> String {
     edn::history(run, Some(key))
 }
 
 /// For each record of a send, a receipt or a loss, the number by which scripts name its message.
-pub fn message_numbers(run: &dyn Session) -> BTreeMap<RecordId, MessageId> {
+pub fn message_numbers(run: &Session) -> BTreeMap<RecordId, MessageId> {
     let mut numbers = BTreeMap::new();
     for arrow in arrows(run) {
         numbers.insert(arrow.sent, arrow.message);
@@ -136,7 +136,7 @@ struct Events {
 }
 
 impl Events {
-    fn of(run: &dyn Session, lang: Lang) -> Self {
+    fn of(run: &Session, lang: Lang) -> Self {
         let names = run.nodes().into_iter().map(|(id, name, _)| (id, name));
         let mut rows = run.events(None, usize::MAX, None, &[], lang);
         rows.reverse();
@@ -149,7 +149,7 @@ impl Events {
 }
 
 /// Every message up to now.
-fn arrows(run: &dyn Session) -> Vec<SpaceTimeArrow> {
+fn arrows(run: &Session) -> Vec<SpaceTimeArrow> {
     run.space_time(Micros::ZERO, run.status().now, usize::MAX).arrows
 }
 
@@ -175,7 +175,7 @@ fn csv(events: &Events) -> String {
     out
 }
 
-fn json(run: &dyn Session, events: &Events) -> String {
+fn json(run: &Session, events: &Events) -> String {
     let messages = message_numbers(run);
     let or_null = |number: Option<u32>| number.map_or_else(|| "null".to_owned(), |it| it.to_string());
     let row = |row: &EventRow| {

@@ -1,14 +1,12 @@
 //! Exports a note as a name and JSON values, such as `became-leader` and `{"term":2}`.
 
 use super::quoted;
-use crate::session::api::session::Session;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::world::value::{Group, Value};
 use engine::sim::RecordId;
 
 /// The name of a record's note, and its values as a JSON object. Unlike its sentence, they stay from release to release.
-pub fn note_values(run: &dyn Session, id: RecordId) -> Option<(String, String)> {
-    let run = AnyRun::of(run)?;
+pub fn note_values(run: &Session, id: RecordId) -> Option<(String, String)> {
     let note = run.trace().note(id)?;
     let (_, variant) = note.variant?;
     // Tuple variants have no field names, so the lesson supplies them in `Lesson::NOTE_FIELDS`.
@@ -27,7 +25,7 @@ pub fn note_values(run: &dyn Session, id: RecordId) -> Option<(String, String)> 
     Some((hyphenated(variant), format!("{{{}}}", fields.collect::<Vec<_>>().join(","))))
 }
 
-fn json(value: &Value, run: &AnyRun) -> String {
+fn json(value: &Value, run: &Session) -> String {
     match value {
         Value::Null => "null".to_owned(),
         Value::Flag(it) => it.to_string(),
@@ -44,7 +42,7 @@ fn json(value: &Value, run: &AnyRun) -> String {
     }
 }
 
-fn items(group: &Group, run: &AnyRun) -> String {
+fn items(group: &Group, run: &Session) -> String {
     let item = |(field, value): &(&str, Value)| match *field {
         "" => json(value, run),
         _ => format!("\"{field}\":{}", json(value, run)),

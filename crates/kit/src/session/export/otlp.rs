@@ -3,7 +3,7 @@
 
 use super::{Events, arrows, quoted};
 use crate::scene::{Span, SpanId, Tint};
-use crate::session::api::session::Session;
+use crate::session::run::session::Session;
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId};
 
@@ -24,7 +24,7 @@ enum Kind {
 
 /// The kind of each span. It is derived from the first English word of the span's name (see
 /// [`crate::session::Spans::begin`]), so that lessons need no code for it.
-fn kinds(run: &dyn Session, count: usize) -> Vec<Kind> {
+fn kinds(run: &Session, count: usize) -> Vec<Kind> {
     if !run.has_spans() {
         // These spans come from `messages`: the run itself, and then one for each message.
         let kind_at = |index| if index == 0 { Kind::Internal } else { Kind::Producer };
@@ -42,7 +42,7 @@ fn kinds(run: &dyn Session, count: usize) -> Vec<Kind> {
 }
 
 /// Puts what a node is before its name, as in `Orders O`: a letter alone says nothing in a list of services.
-fn name_services(run: &dyn Session, spans: &mut [Span], lang: Lang) {
+fn name_services(run: &Session, spans: &mut [Span], lang: Lang) {
     let staging = run.staging(Micros::ZERO, None, lang);
     for span in spans {
         let mut nodes = staging.scene.nodes.iter().zip(&staging.plates);
@@ -53,7 +53,7 @@ fn name_services(run: &dyn Session, spans: &mut [Span], lang: Lang) {
 }
 
 /// The spans of the waterfall. A lesson without a waterfall exports its messages instead.
-pub fn traces(run: &dyn Session, lang: Lang) -> String {
+pub fn traces(run: &Session, lang: Lang) -> String {
     let mut spans = match run.has_spans() {
         true => run.spans(Micros::ZERO, Micros::MAX, usize::MAX, lang),
         false => messages(run, lang),
@@ -106,7 +106,7 @@ fn resource(span: &Span, kind: Kind, (trace, id): (u128, u64), parent: Option<u6
 }
 
 /// One trace: a root span for the run, and a child for each message. A lost message is a failed span.
-fn messages(run: &dyn Session, lang: Lang) -> Vec<Span> {
+fn messages(run: &Session, lang: Lang) -> Vec<Span> {
     let events = Events::of(run, lang);
     let root = Span {
         id: SpanId(0),

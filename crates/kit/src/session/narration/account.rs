@@ -13,10 +13,9 @@ use super::observed::without_digits;
 use super::origins::Origins;
 use super::report::Consequence;
 use super::sentences::{Narrator, fix_spacing};
-use crate::session::api::session::Session;
 use crate::session::lesson::params::Params;
 use crate::session::lesson::rows::Rank;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::script::Entry;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::Lang;
@@ -85,8 +84,7 @@ pub struct Account {
 impl Account {
     /// Catches up with a run, which may have been rewound or replaced. No act before `first_step` is told, and those
     /// from the step `own_from` on are the reader's.
-    pub fn read(&mut self, run: &dyn Session, first_step: u32, own_from: u32, lang: Lang) {
-        let Some(run) = AnyRun::of(run) else { return };
+    pub fn read(&mut self, run: &Session, first_step: u32, own_from: u32, lang: Lang) {
         let (lesson, params, seed) = (run.about().id, run.params.clone(), run.seed);
         let key = Some(CacheKey { lesson, params, seed, first_step, own_from, lang });
         if self.key != key {
@@ -129,8 +127,8 @@ impl Account {
     }
 
     /// Puts a playground's sentences at the heads of their chapters. They stay when the reader goes on alone.
-    pub fn summarise(&mut self, run: &dyn Session, sentences: &[Consequence]) {
-        let step = |it: &Consequence| Some(AnyRun::of(run)?.trace().head(it.record?)?.step);
+    pub fn summarise(&mut self, run: &Session, sentences: &[Consequence]) {
+        let step = |it: &Consequence| Some(run.trace().head(it.record?)?.step);
         self.summary = sentences.iter().filter_map(|it| Some((step(it)?, it.sentence.clone()))).collect();
         for draft in &mut self.drafts {
             draft.has_changed = true;
@@ -138,8 +136,8 @@ impl Account {
     }
 
     /// The chapters of the run that was read last.
-    pub fn chapters(&mut self, run: &dyn Session) -> Vec<Rc<Chapter>> {
-        let (Some(run), Some(key)) = (AnyRun::of(run), &self.key) else { return Vec::new() };
+    pub fn chapters(&mut self, run: &Session) -> Vec<Rc<Chapter>> {
+        let Some(key) = &self.key else { return Vec::new() };
         // Each chapter ends where the next begins, so they are visited from the last.
         let mut end = self.steps;
         for draft in self.drafts.iter_mut().rev() {
@@ -172,7 +170,7 @@ impl Account {
     }
 
     /// Adds a record to the last chapter, or begins a chapter with it. Returns `None` if it gets no line.
-    fn read_record(&mut self, run: &AnyRun, record: &AnyRecord) -> Option<()> {
+    fn read_record(&mut self, run: &Session, record: &AnyRecord) -> Option<()> {
         let (trace, english) = (run.trace(), Narrator { run, lang: Lang::En });
         let topic = |kind| Topic { kind, name: String::new(), is_major: false };
         let own_request = match record.what {
@@ -247,7 +245,7 @@ impl Account {
     }
 
     /// Whether the message that arrives was delayed, released or made as a copy by an act.
-    fn was_tampered_with(&self, run: &AnyRun, arrival: &AnyRecord) -> Option<bool> {
+    fn was_tampered_with(&self, run: &Session, arrival: &AnyRecord) -> Option<bool> {
         let sent = run.trace().head(arrival.cause?)?;
         let (message, _) = run.trace().sent(sent.id)?;
         let mut since = self.script[self.script.partition_point(|entry| entry.step < sent.step)..]
@@ -261,7 +259,7 @@ impl Account {
     }
 
     /// Adds an event to the last chapter. `words` is its English text, of which only a hash is kept for comparing.
-    fn add(&mut self, run: &AnyRun, record: &AnyRecord, topic: Topic, words: &str) {
+    fn add(&mut self, run: &Session, record: &AnyRecord, topic: Topic, words: &str) {
         let Some(draft) = self.drafts.last_mut() else { return };
         let (node, receiver) = match record.what {
             AnyEvent::MessageEnd { from, to, .. } => (Some(from), Some(to)),
@@ -280,7 +278,7 @@ impl Account {
 }
 
 /// Whether a request begins here with a number that its client had used before it last lost data.
-fn reuses_number(run: &AnyRun, record: &AnyRecord) -> bool {
+fn reuses_number(run: &Session, record: &AnyRecord) -> bool {
     /// How many records before the loss are searched.
     const RECORDS_MAX: usize = 20_000;
     let AnyEvent::Invoked { client, op } = record.what else { return false };

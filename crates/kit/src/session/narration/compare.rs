@@ -11,7 +11,6 @@
 
 use super::act::Gesture;
 use super::observed::{Call, Note, ObservedRun, without_digits};
-use crate::session::api::session::Session;
 use crate::session::lesson::rows::Rank;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::checks::Verdict;

@@ -8,10 +8,9 @@ use super::act::Gesture;
 use super::compare::{Comparison, Difference, Finding, REQUEST_END};
 use super::observed::ObservedRun;
 use super::sentences::{Narrator, fix_spacing};
-use crate::session::api::session::Session;
 use crate::session::lesson::rows::Rank;
-use crate::session::run::any_run::AnyRun;
 use crate::session::run::mirror::Mirror;
+use crate::session::run::session::Session;
 use crate::session::script::Entry;
 use crate::session::view::fault_labels::short;
 use core::ops::Range;
@@ -62,7 +61,7 @@ pub(super) struct Counterfactual {
 }
 
 impl Counterfactual {
-    pub fn new(run: &AnyRun, script: &[Entry], act: Gesture) -> Self {
+    pub fn new(run: &Session, script: &[Entry], act: Gesture) -> Self {
         let first = script.partition_point(|entry| entry.step < act.step());
         let act_range = first..first + act.0.len();
         let mut before = run.fork();
@@ -247,7 +246,7 @@ impl Counterfactual {
     }
 
     /// How the act has moved the gauges, up to a time. Their present values are read from `run`.
-    pub fn gauges(&self, run: &AnyRun, known: Micros, lang: Lang) -> Vec<String> {
+    pub fn gauges(&self, run: &Session, known: Micros, lang: Lang) -> Vec<String> {
         let sentence = |finding: &Finding| match finding.difference {
             Difference::Moved(gauge, values) if finding.at <= known => {
                 Narrator { run, lang }.moved(gauge, values, finding.at - self.act().at())
@@ -264,9 +263,9 @@ impl Counterfactual {
 
     /// The time up to which the real run has been played with the same inputs as the copy with the act. It is
     /// `Micros::MAX` if the run has no events left.
-    pub fn known_until(&self, run: &dyn Session) -> Micros {
+    pub fn known_until(&self, run: &Session) -> Micros {
         let status = run.status();
-        let next = AnyRun::of(run).and_then(|run| run.branch().script.0.get(self.script.len()));
+        let next = run.branch().script.0.get(self.script.len());
         match next {
             Some(next) => next.at.min(status.known_until) - Micros(1),
             None if status.next_at.is_none() => Micros::MAX,

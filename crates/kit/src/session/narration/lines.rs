@@ -4,7 +4,6 @@ use super::act::Gesture;
 use super::folding::{Event, Fold, Kind};
 use super::observed::{invocation, without_digits};
 use super::sentences::{Narrator, fix_spacing};
-use crate::session::api::session::Session;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::say;
 use engine::sim::{Input, LossReason, Micros, NodeId, RecordId};

@@ -3,8 +3,8 @@
 
 use crate::session::lesson::declarations::Gauge;
 use crate::session::lesson::rows::Rank;
-use crate::session::run::any_run::AnyRun;
 use crate::session::run::mirror::{Mirror, UNCHANGED};
+use crate::session::run::session::Session;
 use crate::session::world::trace::{AnyEvent, AnyRecord, Trace};
 use crate::session::world::value::Group;
 use engine::i18n::Lang;
@@ -41,7 +41,7 @@ pub(super) struct End {
 }
 
 pub(super) struct ObservedRun {
-    pub run: AnyRun,
+    pub run: Session,
     /// The first record after the moment at which the two copies part.
     pub first: RecordId,
     pub notes: Vec<Note>,
@@ -72,7 +72,7 @@ pub(super) fn invocation(trace: &dyn Trace, end: RecordId) -> Option<RecordId> {
 }
 
 impl ObservedRun {
-    pub fn new(run: AnyRun, mirror: Mirror) -> Self {
+    pub fn new(run: Session, mirror: Mirror) -> Self {
         let records_read = run.state.at.records;
         Self {
             run,

@@ -4,7 +4,7 @@
 //! request: the grant of a lock may be caused by another client's release. So does the loss of a message that repeats
 //! one which the request has lost, whichever timer has sent it. Periodic messages belong to no request.
 
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::Lang;
 use engine::sim::{NodeId, Payload, RecordId};
@@ -57,7 +57,7 @@ impl Origins {
     }
 
     /// `request` is given for a record in which the learner makes one.
-    pub fn read(&mut self, run: &AnyRun, record: &AnyRecord, request: Option<(NodeId, &Payload)>) {
+    pub fn read(&mut self, run: &Session, record: &AnyRecord, request: Option<(NodeId, &Payload)>) {
         let step = record.step;
         let origin = match (request, record.what) {
             (Some((client, request)), _) => {
@@ -87,7 +87,7 @@ impl Origins {
         self.of_records.push(origin);
     }
 
-    fn begin(&mut self, run: &AnyRun, record: &AnyRecord, client: NodeId, op: u64) -> Option<u32> {
+    fn begin(&mut self, run: &Session, record: &AnyRecord, client: NodeId, op: u64) -> Option<u32> {
         let words = run.trace().request(record.id, Lang::En).map(|(words, _)| words);
         let mut begun = None;
         for own in self.requests.iter_mut().filter(|it| it.client == client) {
@@ -100,7 +100,7 @@ impl Origins {
         begun
     }
 
-    fn repeated(&self, run: &AnyRun, loss: &AnyRecord) -> Option<u32> {
+    fn repeated(&self, run: &Session, loss: &AnyRecord) -> Option<u32> {
         let label = |id| run.trace().capsule(id, Lang::En);
         let (own, mut latest) = (label(loss.id)?, self.losses.iter().rev().take(LOSSES_MAX));
         let (_, same) = latest.find(|(_, id)| label(*id).as_ref() == Some(&own))?;

@@ -7,7 +7,7 @@ use super::tried_outlook::Trials;
 use crate::session::api::history::{Operation, Outcome};
 use crate::session::lesson::aftermath::Conclusion;
 use crate::session::lesson::outlook::Progress;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
 use engine::sim::{LossReason, RecordId};
@@ -20,7 +20,7 @@ const REQUESTS_MAX: usize = 16;
 const AFTERMATH_MAX: u32 = 4_000;
 
 /// The lesson's reason why the system has survived a fault, or what it waits for. `None` after a violation.
-pub(super) fn conclusion(run: &AnyRun, fault: Gesture, trials: &Trials, lang: Lang) -> Option<Conclusion> {
+pub(super) fn conclusion(run: &Session, fault: Gesture, trials: &Trials, lang: Lang) -> Option<Conclusion> {
     let (trace, record_count) = (run.trace(), run.state.at.records);
     let is_unviolated = run.state.at.violations == 0;
     let RecordId(fault_record) = run.first_record(fault.step(), fault.at()).filter(|_| is_unviolated)?.id;
@@ -52,7 +52,7 @@ pub(super) fn conclusion(run: &AnyRun, fault: Gesture, trials: &Trials, lang: La
 /// Describes one request. If any began at or after `step`, only those are considered. In order of preference, it is: a
 /// newer request that has waited for longer than the system's recovery time; the last to end since `step`; one that
 /// still waits.
-pub(super) fn latest_request(run: &AnyRun, step: u32, lang: Lang) -> Option<String> {
+pub(super) fn latest_request(run: &Session, step: u32, lang: Lang) -> Option<String> {
     let mut history = run.history_from(run.state.at.records.saturating_sub(RECORDS_MAX), REQUESTS_MAX, lang);
     if history.last().is_some_and(|it| it.invoked.step >= step) {
         history.retain(|it| it.invoked.step >= step);

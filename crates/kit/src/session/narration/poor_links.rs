@@ -4,7 +4,7 @@
 
 use super::sentences::Narrator;
 use super::title::percent;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::view::fault_labels::{mean_latency, short};
 use engine::i18n::say;
 use engine::sim::{LinkSettings, Micros, NodeId};
@@ -45,7 +45,7 @@ impl Defect {
     }
 }
 
-fn poor_places(run: &AnyRun) -> Vec<(Place, Defect)> {
+fn poor_places(run: &Session) -> Vec<(Place, Defect)> {
     let (world, mut found) = (&run.state.world, Vec::new());
     let (network, timeout) = (world.network(), world.timeout());
     let lateness = |id| world.condition(id).map_or(Micros::ZERO, |it| it.slow);

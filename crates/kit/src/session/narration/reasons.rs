@@ -5,10 +5,9 @@
 use super::act::acts;
 use super::report::Consequence;
 use super::sentences::{Narrator, fix_spacing};
-use crate::session::api::session::Session;
 use crate::session::api::views::{EventKind, EventRow};
 use crate::session::lesson::rows::Rank;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use engine::i18n::{Lang, say};
 use engine::sim::RecordId;
@@ -31,8 +30,8 @@ mod weight {
 
 /// At most five events of a `chain` of causes ([`Session::why`]), or notes made on its way, in order. The acts from
 /// the step `own_from` on are the reader's.
-pub fn reasons(run: &dyn Session, chain: &[EventRow], own_from: u32, lang: Lang) -> Vec<Consequence> {
-    let (Some(run), Some(last)) = (AnyRun::of(run), chain.last()) else {
+pub fn reasons(run: &Session, chain: &[EventRow], own_from: u32, lang: Lang) -> Vec<Consequence> {
+    let Some(last) = chain.last() else {
         return Vec::new();
     };
     let (trace, narrator) = (run.trace(), Narrator { run, lang });

@@ -11,8 +11,7 @@ use super::sentences::{Narrator, fix_spacing};
 use super::title::flag;
 use super::tried_outlook::Trials;
 use crate::board::{Flag, FlagKind};
-use crate::session::api::session::Session;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::script::Entry;
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Micros, NodeId, RecordId};
@@ -86,8 +85,7 @@ pub struct Narration {
 impl Narration {
     /// The narration of the last act at or after `first_step`. The `previous` one is reused if it is about the same
     /// act.
-    pub fn of(run: &dyn Session, first_step: u32, previous: Option<Self>) -> Option<Self> {
-        let run = AnyRun::of(run)?;
+    pub fn of(run: &Session, first_step: u32, previous: Option<Self>) -> Option<Self> {
         let full_script = &run.branch().script;
         let done = full_script.count_before(first_step)..full_script.count_before(run.state.at.steps);
         let done = full_script.0.get(done)?;
@@ -108,10 +106,9 @@ impl Narration {
 
     /// Runs the copies on, far enough ahead of the run, until that is done or it is `time_to_stop`. Returns whether it
     /// is done.
-    pub fn work(&mut self, run: &dyn Session, time_to_stop: &dyn Fn() -> bool) -> bool {
+    pub fn work(&mut self, run: &Session, time_to_stop: &dyn Fn() -> bool) -> bool {
         // After a violation there is no outlook to try.
-        let tried = AnyRun::of(run).filter(|run| run.state.at.violations == 0);
-        if tried.is_some_and(|run| !self.trials.work(run, time_to_stop)) {
+        if run.state.at.violations == 0 && !self.trials.work(run, time_to_stop) {
             return false;
         }
         let now = run.status().now;
@@ -122,7 +119,7 @@ impl Narration {
     }
 
     /// What there is to say now. The acts from the step `own_from` on are the reader's, and none before `first_step` is told.
-    pub fn report(&self, run: &dyn Session, first_step: u32, own_from: u32, lang: Lang) -> Report {
+    pub fn report(&self, run: &Session, first_step: u32, own_from: u32, lang: Lang) -> Report {
         // The report is about the fault if only requests have followed it, and otherwise about the last act.
         let (main, last) = (self.fault.as_ref().unwrap_or(&self.last), &self.last);
         let (act, known_until) = (main.act(), last.known_until(run));
@@ -130,7 +127,7 @@ impl Narration {
         let latest_other_act = all_acts().find(|other| *other != act);
         let struck = [act].into_iter().chain(latest_other_act).flat_map(|act| last.struck(act));
         // The lesson's conclusion about the latest fault, or else its outlook: what the system can still do.
-        let conclude = |run: &AnyRun| {
+        let conclude = |run: &Session| {
             let after_fault = all_acts()
                 .find(|act| act.first().is_fault())
                 .and_then(|fault| conclusion(run, fault, &self.trials, lang));
@@ -138,7 +135,7 @@ impl Narration {
                 run.state.at.violations == 0 && all_acts().any(|act| !matches!(act.first(), Input::Request(..)));
             after_fault.or_else(|| Some(self.trials.outlook(run, lang).filter(|_| has_outlook)?.sentence.into()))
         };
-        let (conclusion, credited) = AnyRun::of(run).and_then(conclude).map(|it| (it.sentence, it.credited)).unzip();
+        let (conclusion, credited) = conclude(run).map(|it| (it.sentence, it.credited)).unzip();
         let credited = credited.unwrap_or_default();
         Report {
             step: act.step(),
@@ -147,16 +144,16 @@ impl Narration {
             is_own: last.act().step() >= own_from,
             is_suggested: false,
             consequences: Vec::new(),
-            gauges: AnyRun::of(run).map(|run| main.gauges(run, known_until, lang)).unwrap_or_default(),
+            gauges: main.gauges(run, known_until, lang),
             next_at: [main, last].into_iter().filter_map(|it| it.next_at(known_until)).min(),
             // Only if neither the fault nor the request has made a difference.
             ending: main.no_difference(known_until, lang).and(last.no_difference(known_until, lang)),
             conclusion,
-            credited_step: credited.first().and_then(|id| Some(AnyRun::of(run)?.trace().head(*id)?.step)),
+            credited_step: credited.first().and_then(|id| Some(run.trace().head(*id)?.step)),
             earlier: all_acts().last().map(|first| before_step(run, &credited, first.step(), lang)).unwrap_or_default(),
             credited,
             first_effect: main.first_effect.filter(|_| !matches!(act.first(), Input::Request(..))),
-            request: AnyRun::of(run).and_then(|run| latest_request(run, last.act().step(), lang)),
+            request: latest_request(run, last.act().step(), lang),
             touched: struck.chain(main.affected(known_until)).chain(last.affected(known_until)).collect(),
             flags: flags(all_acts(), &[], lang),
         }
@@ -165,7 +162,7 @@ impl Narration {
 
 impl Report {
     /// Consequences that a lesson has worded itself, of the reader's acts from `first` on.
-    pub(crate) fn explained(run: &AnyRun, first: &Entry, consequences: Vec<Consequence>, lang: Lang) -> Self {
+    pub(crate) fn explained(run: &Session, first: &Entry, consequences: Vec<Consequence>, lang: Lang) -> Self {
         let all_acts = || acts(&run.branch().script.0).take_while(|act| act.step() >= first.step);
         Self {
             step: first.step,
@@ -180,14 +177,13 @@ impl Report {
 }
 
 /// A sentence on each of these events that came before a step.
-fn before_step(run: &dyn Session, records: &[RecordId], step: u32, lang: Lang) -> Vec<String> {
-    let Some(run) = AnyRun::of(run) else { return Vec::new() };
+fn before_step(run: &Session, records: &[RecordId], step: u32, lang: Lang) -> Vec<String> {
     let earlier = records.iter().filter(|id| run.trace().head(**id).is_some_and(|it| it.step < step));
     earlier.filter_map(|id| Narrator { run, lang }.event(*id)).map(|words| fix_spacing(&words)).collect()
 }
 
 /// The step and the time of a branch's last act, if that is at or after `first_step`.
-pub(crate) fn last_gesture(run: &AnyRun, first_step: u32) -> Option<(u32, Micros)> {
+pub(crate) fn last_gesture(run: &Session, first_step: u32) -> Option<(u32, Micros)> {
     let script = &run.branch().script;
     let entries = &script.0[script.count_before(first_step)..];
     let first = acts(entries).next().map_or(entries, |act| act.0).first()?;
@@ -195,7 +191,7 @@ pub(crate) fn last_gesture(run: &AnyRun, first_step: u32) -> Option<(u32, Micros
 }
 
 /// The titles of the reader's acts among some entries of a run, the latest first.
-pub(crate) fn titles(run: &AnyRun, entries: &[Entry]) -> Vec<Text> {
+pub(crate) fn titles(run: &Session, entries: &[Entry]) -> Vec<Text> {
     // All of these acts are attributed to "You".
     let own_from = 0;
     let title = |act: Gesture| {

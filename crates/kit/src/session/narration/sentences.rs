@@ -2,9 +2,8 @@
 
 use super::observed::invocation;
 use crate::scene::Pictogram;
-use crate::session::api::session::Session;
 use crate::session::lesson::declarations::Gauge;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::view::fault_labels::short;
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
@@ -13,7 +12,7 @@ use engine::sim::{Input, LossReason, Micros, NodeId, RecordId};
 /// Says what happened in one run.
 #[derive(Copy, Clone)]
 pub(super) struct Narrator<'a> {
-    pub run: &'a AnyRun,
+    pub run: &'a Session,
     pub lang: Lang,
 }
 
@@ -170,6 +169,6 @@ pub(super) fn fix_spacing(words: &str) -> String {
 }
 
 /// The account's sentence for a note, a delivery or loss, or the start or end of a request.
-pub fn event_sentence(run: &dyn Session, record: RecordId, lang: Lang) -> Option<String> {
-    Some(fix_spacing(&Narrator { run: AnyRun::of(run)?, lang }.event(record)?))
+pub fn event_sentence(run: &Session, record: RecordId, lang: Lang) -> Option<String> {
+    Some(fix_spacing(&Narrator { run, lang }.event(record)?))
 }

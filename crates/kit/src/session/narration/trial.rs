@@ -3,9 +3,8 @@
 //! A copy is played for one and a half spans (see `run::future`). So what it shows of "the next span" stays true while
 //! the learner's run goes on for half a span, and only then is it tried again.
 
-use crate::session::api::session::Session;
-use crate::session::run::any_run::AnyRun;
 use crate::session::run::future::{Future, Halt, rounded_down};
+use crate::session::run::session::Session;
 use crate::session::world::trial::{AnyTrialRequest, Sign};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Micros, NodeId, Power, RecordId};
@@ -88,7 +87,7 @@ struct Tally {
 
 pub(super) struct Trial {
     request: Box<dyn AnyTrialRequest>,
-    start: AnyRun,
+    start: Session,
     /// In reverse order.
     waiting: Vec<Sender>,
     attempt: Option<Attempt>,
@@ -97,7 +96,7 @@ pub(super) struct Trial {
 
 impl Trial {
     /// A trial from the run's present. `None` if the lesson has no trial request.
-    pub fn new(run: &AnyRun) -> Option<Self> {
+    pub fn new(run: &Session) -> Option<Self> {
         let request = run.state.world.trial_request()?;
         let ([noun, verb], from, span) = (request.noun_and_verb(), run.now, run.span());
         let waiting = senders(run, &*request).into_iter().rev().collect();
@@ -147,13 +146,13 @@ impl Trial {
 }
 
 impl Attempt {
-    fn play(&mut self, request: &dyn AnyTrialRequest, start: &AnyRun, time_to_stop: &dyn Fn() -> bool) -> Halt {
+    fn play(&mut self, request: &dyn AnyTrialRequest, start: &Session, time_to_stop: &dyn Fn() -> bool) -> Halt {
         let ((client, index), interval) = (self.sender, (start.span().0 * 3 / 2).div_ceil(INTERVALS));
         // An event does not say which request it serves, so those that were under way get a round to end.
         let events_count_from = start.now + start.round();
         loop {
             let until = start.now + Micros(interval * self.intervals_begun);
-            let mut read = |run: &AnyRun| self.tally.read(run, request, client, events_count_from);
+            let mut read = |run: &Session| self.tally.read(run, request, client, events_count_from);
             let halt = self.future.play_until(until, time_to_stop, &mut read);
             if halt != Halt::Arrived || self.intervals_begun == INTERVALS {
                 return halt;
@@ -172,7 +171,7 @@ impl Attempt {
 
 impl Tally {
     /// Reads the records of the last step.
-    fn read(&mut self, run: &AnyRun, request: &dyn AnyTrialRequest, client: NodeId, events_count_from: Micros) {
+    fn read(&mut self, run: &Session, request: &dyn AnyTrialRequest, client: NodeId, events_count_from: Micros) {
         for id in core::mem::replace(&mut self.records_read, run.state.at.records)..run.state.at.records {
             let is_success = match request.sign(&run.state, run.trace(), RecordId(id)) {
                 Some(Sign::Begun(by, op)) if by == client => {
@@ -199,7 +198,7 @@ impl Tally {
 }
 
 /// The requests to try. Clients whose links to the servers differ come first, so that each side of a partition is tried.
-fn senders(run: &AnyRun, request: &dyn AnyTrialRequest) -> Vec<Sender> {
+fn senders(run: &Session, request: &dyn AnyTrialRequest) -> Vec<Sender> {
     let (world, network) = (&run.state.world, run.state.world.network());
     let mut requests = request.requests(&run.state);
     requests.retain(|(id, payload)| {

@@ -4,9 +4,8 @@
 use super::poor_links::Mention;
 use super::sentences::{Narrator, fix_spacing};
 use super::trial::{Evidence, Served, Trial};
-use crate::session::api::session::Session;
 use crate::session::lesson::outlook::{Outlook, Progress};
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::view::fault_labels::short;
 use engine::i18n::{Lang, say};
 
@@ -23,7 +22,7 @@ pub(super) struct Trials {
 
 impl Trials {
     /// Tries the run's present, until that is done or it is `time_to_stop`. Returns whether it is done.
-    pub fn work(&mut self, run: &AnyRun, time_to_stop: &dyn Fn() -> bool) -> bool {
+    pub fn work(&mut self, run: &Session, time_to_stop: &dyn Fn() -> bool) -> bool {
         let progress = run.state.world.outlook(Lang::En).map(|it| it.progress);
         if progress != self.progress {
             *self = Self { progress, ..Self::default() };
@@ -48,7 +47,7 @@ impl Trials {
     }
 
     /// The outlook as the account says it. `None` if there is none, or nothing of it can be said before the trial ends.
-    pub fn outlook(&self, run: &AnyRun, lang: Lang) -> Option<Outlook> {
+    pub fn outlook(&self, run: &Session, lang: Lang) -> Option<Outlook> {
         let mut outlook = run.state.world.outlook(lang)?;
         if !self.bears_out(run, outlook.progress) {
             let refutation =
@@ -73,7 +72,7 @@ impl Trials {
         Some(outlook).filter(|it| !it.sentence.is_empty())
     }
 
-    fn bears_out(&self, run: &AnyRun, progress: Progress) -> bool {
+    fn bears_out(&self, run: &Session, progress: Progress) -> bool {
         let Some(evidence) = &self.evidence else { return self.is_absent || progress == Progress::Unstated };
         // An outlook allows for the clients that crashes and cuts leave unserved, but knows nothing of poor links.
         let misses_a_client = || {
@@ -98,7 +97,7 @@ impl Trials {
     }
 
     /// Adds to some sentences which clients the trial found unserved, and what stood in their way.
-    pub fn with_findings(&self, run: &AnyRun, sentences: String, lang: Lang) -> String {
+    pub fn with_findings(&self, run: &Session, sentences: String, lang: Lang) -> String {
         let narrator = Narrator { run, lang };
         let Some(evidence) = &self.evidence else {
             return joined(sentences, self.is_absent.then(|| narrator.poor_link(Mention::Serious)).flatten(), lang);
@@ -152,8 +151,8 @@ fn joined(first: String, second: Option<String>, lang: Lang) -> String {
 }
 
 /// What the system can still do, as the account says it once the trial has ended.
-pub fn outlook(run: &dyn Session, lang: Lang) -> Option<Outlook> {
-    let (run, mut trials) = (AnyRun::of(run)?, Trials::default());
+pub fn outlook(run: &Session, lang: Lang) -> Option<Outlook> {
+    let mut trials = Trials::default();
     trials.work(run, &|| false);
     trials.outlook(run, lang)
 }

@@ -4,8 +4,7 @@
 //! messages the list is *condensed*: they are grouped by look alone.
 
 use crate::scene::{Capsule, Glyph};
-use crate::session::api::session::Session;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::world::world_view::Flight;
 use engine::i18n::{Lang, say};
 use engine::sim::{MessageId, NodeId};
@@ -34,8 +33,7 @@ pub struct FlightRow {
 }
 
 /// The rows of all messages in flight that are not periodic, the oldest first.
-pub fn in_flight(run: &dyn Session, lang: Lang) -> Vec<FlightRow> {
-    let Some(run) = AnyRun::of(run) else { return Vec::new() };
+pub fn in_flight(run: &Session, lang: Lang) -> Vec<FlightRow> {
     let mut flights = run.state.world.flights();
     flights.retain(|flight| !run.is_periodic(flight.sent, flight.id));
     let is_condensed = flights.len() > DETAILED_MAX;
@@ -70,7 +68,7 @@ pub fn in_flight(run: &dyn Session, lang: Lang) -> Vec<FlightRow> {
 }
 
 /// A message's label, with its whole text in the field `verb`.
-fn label_of(run: &AnyRun, flight: &Flight, lang: Lang) -> Capsule {
+fn label_of(run: &Session, flight: &Flight, lang: Lang) -> Capsule {
     let described = || Capsule::new(run.trace().says(flight.sent, lang).unwrap_or_default());
     let mut capsule = run.trace().capsule(flight.sent, lang).unwrap_or_else(described);
     if let Some((value, _)) = capsule.chip.take() {
@@ -123,7 +121,7 @@ fn routes(flights: &[&Flight], is_condensed: bool) -> Vec<Route> {
 }
 
 /// "S1 S2×2" if S2 comes twice, and "C1–C40 C42" for many.
-fn names(run: &AnyRun, nodes: &[NodeId]) -> String {
+fn names(run: &Session, nodes: &[NodeId]) -> String {
     let name = |id: NodeId| run.state.world.name(id);
     let has_ranges = nodes.len() > NAMES_MAX && nodes.windows(2).all(|pair| pair[0] != pair[1]);
     // A range needs consecutive ids and the same initial, so that it never runs from "S5" on to "C1".

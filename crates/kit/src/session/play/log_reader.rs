@@ -1,9 +1,8 @@
 //! Reads the table of replicated logs, which has a row for each server and a column for each log index.
 
 use crate::scene::{LogCell, LogRow};
-use crate::session::api::session::Session;
 use crate::session::lesson::logs::LogWords;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::script::Entry;
 use crate::session::world::state::State;
 use core::ops::Range;
@@ -37,20 +36,19 @@ pub struct LogReader {
 
 impl LogReader {
     /// The words of a run's table, and whether it is open at first. `None` if the run has none.
-    pub fn about(run: &dyn Session) -> Option<(LogWords, bool)> {
-        AnyRun::of(run)?.state.world.logs(run.params())
+    pub fn about(run: &Session) -> Option<(LogWords, bool)> {
+        run.state.world.logs(run.params())
     }
 
     /// Reads `count` columns from the index `first`. By default they show where two logs conflict, or else the end.
-    pub fn read(&mut self, run: &dyn Session, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
-        let run = AnyRun::of(run)?;
+    pub fn read(&mut self, run: &Session, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
         let mut table = Self::present_entries(run, first, count, lang)?;
         self.add_overwritten(run, &mut table, lang);
         Some(table)
     }
 
     /// Like [`Self::read`], without the overwritten entries.
-    pub(super) fn present_entries(run: &AnyRun, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
+    pub(super) fn present_entries(run: &Session, first: Option<u64>, count: u64, lang: Lang) -> Option<LogTable> {
         let read = |columns| run.state.world.log_rows(&run.params, columns, lang);
         // Reading no columns still gives the last index of each log.
         let ends: Vec<u64> = read(0..0).iter().map(|row| row.last_index).collect();
@@ -74,7 +72,7 @@ impl LogReader {
     }
 
     /// Finds the replaced and deleted entries, by comparing each node's log before an overwrite with its log now.
-    fn add_overwritten(&mut self, run: &AnyRun, table: &mut LogTable, lang: Lang) {
+    fn add_overwritten(&mut self, run: &Session, table: &mut LogTable, lang: Lang) {
         let (record_count, script) = (run.state.at.records, &run.branch().script.0);
         let records = record_count.saturating_sub(RECORDS_MAX)..record_count;
         let mut overwrites = run.state.world.overwrites(&run.params, run.trace(), records);

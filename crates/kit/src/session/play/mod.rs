@@ -1,9 +1,9 @@
 //! What plays a run: the story player, runs side by side, and stored runs.
 
+mod conditions;
 pub(super) mod in_flight;
 pub(super) mod log_reader;
 pub(super) mod node_table;
-pub(super) mod playable;
 pub(super) mod reader;
 pub(super) mod reading_clock;
 pub(super) mod remedies;

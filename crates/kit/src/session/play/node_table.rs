@@ -8,8 +8,7 @@
 use super::log_reader::{LogReader, LogTable};
 use crate::board::Staging;
 use crate::scene::{Cell, Column, Fact, Form, NodeTable, Piece, Point, Source, Spot, Tint, Zone, on_circle};
-use crate::session::api::session::Session;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 
@@ -67,8 +66,7 @@ impl TableView {
 
     /// Fills in the lesson's table, and writes the positions of the discs to `staging.discs`. Returns `None` if the
     /// lesson declares no table, or if the plates must stay: with too many nodes, a background picture or sites.
-    pub fn read(run: &dyn Session, staging: &mut Staging, lang: Lang) -> Option<Self> {
-        let run = AnyRun::of(run)?;
+    pub fn read(run: &Session, staging: &mut Staging, lang: Lang) -> Option<Self> {
         let table = run.table()?;
         let main_pictogram = table.of;
         let is_main = |id: &NodeId| staging.plates[id.index()].kind.pictogram == main_pictogram;

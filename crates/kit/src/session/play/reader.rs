@@ -2,16 +2,15 @@
 
 use crate::board::Plate;
 use crate::scene::{Capsule, Tint};
-use crate::session::api::session::Session;
 use crate::session::lesson::declarations::{NodeView, Returned};
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use engine::i18n::Lang;
 use engine::internal::words::Told;
 use engine::sim::{Micros, NodeId, Power, RecordId};
 
 /// A run, as of its present step.
 #[derive(Copy, Clone)]
-pub struct RunReader<'a>(&'a AnyRun);
+pub struct RunReader<'a>(&'a Session);
 
 /// A record without its content: see [`engine::sim::Record`].
 #[derive(Copy, Clone)]
@@ -26,9 +25,9 @@ pub struct RecordHead {
 }
 
 impl<'a> RunReader<'a> {
-    /// `None` for a session that the kit did not make.
-    pub fn of(run: &'a dyn Session) -> Option<Self> {
-        AnyRun::of(run).map(Self)
+    /// The reader of a run.
+    pub fn of(run: &'a Session) -> Self {
+        Self(run)
     }
 
     /// The records so far.

@@ -4,9 +4,8 @@
 //! Names that end in `_s` are real seconds, and those in `_us` are virtual microseconds. The *followed* messages are
 //! those that the learner should be able to read: normally all but the periodic ones, such as heartbeats.
 
-use crate::session::api::session::Session;
 use crate::session::api::views::Advance;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::world::world_view::Flight;
 use engine::sim::{MessageId, Micros, NodeId};
 use std::collections::VecDeque;
@@ -44,7 +43,7 @@ pub struct Viewing<'a> {
     /// The length of the way between two nodes, in pixels.
     pub length_px: &'a dyn Fn(NodeId, NodeId) -> f64,
     /// Runs on to a time, as far as one frame allows.
-    pub advance: fn(&mut dyn Session, Micros) -> Advance,
+    pub advance: fn(&mut Session, Micros) -> Advance,
 }
 
 /// The display's clock at reading speed.
@@ -66,7 +65,7 @@ pub struct ReadingClock {
 
 impl ReadingClock {
     /// Plays one frame of this length.
-    pub fn frame(&mut self, run: &mut dyn Session, frame_s: f64, viewing: &Viewing) -> Advance {
+    pub fn frame(&mut self, run: &mut Session, frame_s: f64, viewing: &Viewing) -> Advance {
         self.real_s += frame_s;
         self.wait_s = if viewing.is_catching { (self.wait_s - frame_s).max(0.0) } else { 0.0 };
         let was_moved_by_others = self.linger(run.status().now).is_none();
@@ -77,9 +76,7 @@ impl ReadingClock {
         let (mut left_s, mut outcome) = (frame_s, Advance::Reached);
         // Each round chooses a speed, and advances to the next event or to the end of the frame.
         for round in 1..=ROUNDS_MAX {
-            let Some((us_per_s, is_flood)) = AnyRun::of(run).map(|run| self.speed(run, viewing)) else {
-                break;
-            };
+            let (us_per_s, is_flood) = self.speed(run, viewing);
             if self.is_waiting() || left_s <= 0.0 || outcome != Advance::Reached {
                 break;
             }
@@ -118,7 +115,7 @@ impl ReadingClock {
     }
 
     /// Virtual microseconds for each real second, and whether that is a flood's steady speed.
-    fn speed(&mut self, run: &AnyRun, viewing: &Viewing) -> (f64, bool) {
+    fn speed(&mut self, run: &Session, viewing: &Viewing) -> (f64, bool) {
         // `speed_milli` is in virtual milliseconds for each real second.
         let usual_speed = f64::from(run.speed_milli()) * 1_000.0;
         let mut moving = run.state.world.flights();

@@ -2,8 +2,7 @@
 
 use crate::board::{Remedy, RemedyPlace, Staging};
 use crate::scene::{Scene, SceneLink, SceneNode, Vital};
-use crate::session::api::session::Session;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use engine::i18n::{Lang, say};
 use engine::sim::{DiskFault, Input, Lie, LinkChange, LinkSettings, LinkTo, Micros, NodeFault};
 
@@ -12,10 +11,10 @@ const CUTS_MAX: usize = 3;
 
 /// The repairs of the faults on this stage of a run.
 #[doc(hidden)]
-pub fn remedies(run: &dyn Session, staging: &Staging, lang: Lang) -> Vec<Remedy> {
+pub fn remedies(run: &Session, staging: &Staging, lang: Lang) -> Vec<Remedy> {
     let nodes = staging.scene.nodes.iter().filter_map(|node| node_remedy(node, lang));
-    let settings = AnyRun::of(run).map(|run| link_setting_remedies(run, &staging.scene, lang));
-    nodes.chain(cut_remedies(staging, lang)).chain(settings.into_iter().flatten()).collect()
+    let settings = link_setting_remedies(run, &staging.scene, lang);
+    nodes.chain(cut_remedies(staging, lang)).chain(settings).collect()
 }
 
 fn name(scene: &Scene, link: &SceneLink) -> String {
@@ -46,7 +45,7 @@ fn cut_remedies(staging: &Staging, lang: Lang) -> Vec<Remedy> {
 }
 
 /// The repairs of links that are slow, lossy or the like.
-fn link_setting_remedies(run: &AnyRun, scene: &Scene, lang: Lang) -> Vec<Remedy> {
+fn link_setting_remedies(run: &Session, scene: &Scene, lang: Lang) -> Vec<Remedy> {
     let mut all = Vec::new();
     let (network, usual) = (run.state.world.network(), run.first_link_settings());
     let restore = |place, words, inputs: Vec<Input>| {

@@ -1,12 +1,12 @@
 //! Runs side by side: the same acts at the same times, with each run's costs and results.
 
-use crate::session::api::session::Session;
 use crate::session::api::views::{Advance, Tally};
+use crate::session::run::session::Session;
 use engine::sim::{Input, Micros};
 
 /// One of the runs.
 struct Side {
-    run: Box<dyn Session>,
+    run: Box<Session>,
     tally: Tally,
 }
 
@@ -20,8 +20,8 @@ pub struct SideBySide {
 
 impl SideBySide {
     /// Takes runs at their start, and the acts to apply to each of them, in time order.
-    pub fn new(runs: Vec<Box<dyn Session>>, acts: Vec<(Micros, Input)>) -> Self {
-        let side = |mut run: Box<dyn Session>| {
+    pub fn new(runs: Vec<Box<Session>>, acts: Vec<(Micros, Input)>) -> Self {
+        let side = |mut run: Box<Session>| {
             run.set_questions(false);
             let tally = Tally::default();
             Side { run, tally }
@@ -74,7 +74,7 @@ impl SideBySide {
     }
 
     /// Each run, with its costs and results.
-    pub fn sides(&self) -> impl ExactSizeIterator<Item = (&dyn Session, &Tally)> {
+    pub fn sides(&self) -> impl ExactSizeIterator<Item = (&Session, &Tally)> {
         self.sides.iter().map(|side| (&*side.run, &side.tally))
     }
 }

@@ -1,11 +1,9 @@
 //! Stored runs: the solutions of tasks, and the runs that refute mistakes.
 
-use crate::session::api::session::Session;
 use crate::session::lesson::declarations::{Breakage, Refutation};
 use crate::session::lesson::params::Params;
 use crate::session::lesson::traits::Taught;
-use crate::session::run::any_run::AnyRun;
-use crate::session::run::typed::Run;
+use crate::session::run::session::Session;
 use crate::session::search::start::quiet_for;
 use crate::session::words::{NamesOf, parse, play};
 use engine::checks::{Kind, Verdict, Watch};
@@ -72,9 +70,9 @@ impl<P: Protocol> StoredRun<P> {
     ///
     /// # Panics
     /// When the run is not sound, which a test of every stored run excludes.
-    fn played<L: Taught<P = P>>(&self, script: &str) -> AnyRun {
-        let run = Run::<L>::new(params_of::<L>(&self.params), self.seed);
-        played(run.expect("a stored run has parameters of its lesson").any, script)
+    fn played<L: Taught<P = P>>(&self, script: &str) -> Session {
+        let run = Session::new::<L>(params_of::<L>(&self.params), self.seed);
+        played(run.expect("a stored run has parameters of its lesson"), script)
     }
 
     /// The run as a link, at its end.
@@ -111,7 +109,7 @@ impl<P: Protocol> StoredRun<P> {
         control.is_some_and(|run| self.shown_in::<L>(&run))
     }
 
-    fn shown_in<L: Taught<P = P>>(&self, run: &AnyRun) -> bool {
+    fn shown_in<L: Taught<P = P>>(&self, run: &Session) -> bool {
         let script = run.script();
         let mut world = World::new(L::protocol(run.params()), L::config(run.params(), self.seed));
         let mut shows = self.shows.clone();
@@ -135,7 +133,7 @@ impl<P: Protocol> StoredRun<P> {
     }
 }
 
-fn played(run: AnyRun, script: &str) -> AnyRun {
+fn played(run: Session, script: &str) -> Session {
     let mut run = run.started();
     run.set_questions(false);
     let script = parse(script, &NamesOf(&run)).expect("a stored script is sound");
@@ -145,7 +143,7 @@ fn played(run: AnyRun, script: &str) -> AnyRun {
 }
 
 /// Replays the inputs of `original` on a fresh run, except for its faults; `None` if it has none.
-fn without_faults(original: &AnyRun, mut fresh: AnyRun) -> Option<AnyRun> {
+fn without_faults(original: &Session, mut fresh: Session) -> Option<Session> {
     let is_fault = |input: &Input| match input {
         // One latency for all links only sets the pace, so that a script can name its times.
         Input::Link(LinkTo::All, LinkChange::Latency(Latency::Fixed(_))) => false,

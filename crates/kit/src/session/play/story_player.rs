@@ -9,9 +9,8 @@
 //! story's next `act`. *Virtual* time is the run's, and *real* time the reader's.
 
 use crate::scene::Vital;
-use crate::session::api::session::Session;
 use crate::session::api::views::{Advance, Ahead};
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use engine::i18n::Lang;
 use engine::sim::{Input, Lie, MessageId, Micros, NodeFault};
 
@@ -100,13 +99,13 @@ pub struct Drive {
 
 impl Drive {
     /// The drive to the next step; `None` when the story is at its end.
-    pub fn begin(run: &dyn Session) -> Option<Self> {
-        Self::begin_unwatched(run).map(|drive| Self { asks: Some(is_question_ahead(run)), ..drive })
+    pub fn begin(run: &Session) -> Option<Self> {
+        Self::begin_unwatched(run).map(|drive| Self { asks: Some(run.look_for_question(STEPS_AHEAD)), ..drive })
     }
 
     /// Like [`Self::begin`], but skips the costly lookahead for [`Self::asks`], which then stays false.
     #[doc(hidden)]
-    pub fn begin_unwatched(run: &dyn Session) -> Option<Self> {
+    pub fn begin_unwatched(run: &Session) -> Option<Self> {
         let story = run.story();
         let step = story.iter().rposition(|step| step.reached.is_some());
         let step = step.map_or(0, |last| last + 1);
@@ -114,7 +113,7 @@ impl Drive {
     }
 
     /// The drive to the next event that leaves a mark on the timeline; `None` when nothing more does.
-    pub fn to_event(run: &dyn Session) -> Option<Self> {
+    pub fn to_event(run: &Session) -> Option<Self> {
         let event = run.interesting(STEPS_AHEAD)?;
         Some(Self::to(NO_STORY_STEP, Some(event)))
     }
@@ -160,7 +159,7 @@ impl Drive {
     }
 
     /// Advances by one frame of the given length in microseconds.
-    pub fn frame(&mut self, run: &mut dyn Session, frame_us: u64) -> Driven {
+    pub fn frame(&mut self, run: &mut Session, frame_us: u64) -> Driven {
         run.set_story_stops(true);
         let driven = self.advance_frame(run, frame_us);
         run.set_story_stops(false);
@@ -170,7 +169,7 @@ impl Drive {
         driven
     }
 
-    fn advance_frame(&mut self, run: &mut dyn Session, frame_us: u64) -> Driven {
+    fn advance_frame(&mut self, run: &mut Session, frame_us: u64) -> Driven {
         if self.is_there(run) {
             return Driven::Arrived;
         }
@@ -206,7 +205,7 @@ impl Drive {
     }
 
     /// Whether the run has come to where the drive goes, or a question waits.
-    fn progress(&self, run: &dyn Session) -> Driven {
+    fn progress(&self, run: &Session) -> Driven {
         if run.question_waits() {
             Driven::Question
         } else if self.is_there(run) {
@@ -217,7 +216,7 @@ impl Drive {
     }
 
     /// Whether the run has reached the step, or a later one that the reader triggered.
-    pub fn is_there(&self, run: &dyn Session) -> bool {
+    pub fn is_there(&self, run: &Session) -> bool {
         if let Some((step, _)) = self.event {
             return run.status().step >= step;
         }
@@ -228,7 +227,7 @@ impl Drive {
 
     /// The act that the story performs now. It is performed once and, if it targets a message, as soon as that is
     /// visible. Any part of the run that is already known is replayed.
-    fn act(&mut self, run: &dyn Session) -> Option<Input> {
+    fn act(&mut self, run: &Session) -> Option<Input> {
         let act = self.offered(run)?;
         // After a rewind or an earlier act, the step may come without this act.
         let may_be_needless = run.status().in_past || self.done.is_some();
@@ -242,17 +241,17 @@ impl Drive {
     }
 
     /// The act that the story offers and has not yet performed.
-    fn offered(&self, run: &dyn Session) -> Option<Input> {
+    fn offered(&self, run: &Session) -> Option<Input> {
         let act = run.story().get(self.step)?.act.clone();
         act.filter(|act| self.done.as_ref() != Some(act))
     }
 
     /// The lookahead all the way to the step.
-    fn ahead(&mut self, run: &dyn Session) -> Ahead {
+    fn ahead(&mut self, run: &Session) -> Ahead {
         // `begin` has looked for a question. Once the drive has moved, that is repeated with each new lookahead.
         let has_moved = self.done.is_some() || self.driven_us > 0;
         if self.ahead.is_none() && self.event.is_none() && has_moved {
-            self.asks = self.asks.map(|_| is_question_ahead(run));
+            self.asks = self.asks.map(|_| run.look_for_question(STEPS_AHEAD));
         }
         let look = || match self.event {
             Some((_, at)) => Ahead { story: Some(at), ..run.ahead(None, STEPS_NEAR) },
@@ -262,7 +261,7 @@ impl Drive {
     }
 
     /// A short lookahead from the present moment. The latest lookahead is reused until its first event has passed.
-    fn near(&mut self, run: &dyn Session) -> Ahead {
+    fn near(&mut self, run: &Session) -> Ahead {
         let now = run.status().now;
         let is_yet_to_come = |ahead: &Ahead| ahead.next().is_none_or(|at| at > now);
         let whole = self.ahead(run);
@@ -276,7 +275,7 @@ impl Drive {
     }
 
     /// How much virtual time a frame is worth.
-    fn due(&mut self, run: &dyn Session, frame_us: u64) -> Micros {
+    fn due(&mut self, run: &Session, frame_us: u64) -> Micros {
         let now = run.status().now;
         let (us_per_s, until) = self.pace(run, now);
         let exact = self.rest + us_per_s.saturating_mul(frame_us);
@@ -286,7 +285,7 @@ impl Drive {
     }
 
     /// The speed in virtual microseconds per real second, and a time that this frame must not pass.
-    fn pace(&mut self, run: &dyn Session, now: Micros) -> (u64, Option<Micros>) {
+    fn pace(&mut self, run: &Session, now: Micros) -> (u64, Option<Micros>) {
         let usual = u64::from(run.speed_milli()) * 1_000;
         let speed_to_reach = |at: Micros, us: u64| (at.max(now) - now).0.saturating_mul(US_PER_S) / us;
         let ahead = self.ahead(run);
@@ -314,7 +313,7 @@ impl Drive {
     }
 
     /// In how much real time the step is to be reached, when its messages are not followed one by one.
-    fn hurry_us(&self, run: &dyn Session) -> Option<u64> {
+    fn hurry_us(&self, run: &Session) -> Option<u64> {
         if self.driven_us > FOLLOWED_US {
             return Some(REST_US);
         }
@@ -324,17 +323,13 @@ impl Drive {
     }
 }
 
-fn is_question_ahead(run: &dyn Session) -> bool {
-    AnyRun::of(run).is_some_and(|run| run.look_for_question(STEPS_AHEAD))
-}
-
 /// Whether a message is far enough on its way to be seen before something is done to it.
-fn is_visible(run: &dyn Session, message: MessageId) -> bool {
+fn is_visible(run: &Session, message: MessageId) -> bool {
     run.on_its_way(message).is_none_or(|ppm| ppm >= CAUGHT_PPM)
 }
 
 /// The inputs that undo lasting faults: nodes restart, resume and stop being slow or lying, and links heal.
-pub fn repairs(run: &dyn Session) -> Vec<Input> {
+pub fn repairs(run: &Session) -> Vec<Input> {
     let scene = run.scene(Micros::ZERO, Lang::default());
     let mut repairs = Vec::new();
     for node in &scene.nodes {

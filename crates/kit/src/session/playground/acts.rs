@@ -8,7 +8,7 @@
 
 use super::agenda::Agenda;
 use super::setup::Setup;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::script::Entry;
 use engine::sim::Micros;
 
@@ -41,7 +41,7 @@ pub(super) struct Acts {
 
 impl Acts {
     /// Catches up with a run. Returns whether its acts had changed.
-    pub fn update(&mut self, setup: &Setup, run: &AnyRun, agenda: &Agenda) -> bool {
+    pub fn update(&mut self, setup: &Setup, run: &Session, agenda: &Agenda) -> bool {
         let (branch, plan) = (run.branch(), setup.plan());
         let done = plan.start.inputs.len()..branch.script.count_before(branch.steps);
         let entries = branch.script.0.get(done).unwrap_or_default();

@@ -2,9 +2,8 @@
 //! that targets a message is *armed* instead, until that message is halfway.
 
 use super::setup::{Setup, Side};
-use crate::session::api::session::Session;
 use crate::session::play::reading_clock::{ReadingClock, Viewing};
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use engine::sim::{Input, MessageFault, Micros, NodeId};
 
 /// `reading_s` simulates playback in frames of this length, within these bounds.
@@ -28,7 +27,7 @@ pub(super) struct Agenda {
 
 impl Agenda {
     /// If the awaited message is in flight: the time at which it is halfway, and the input to inject then.
-    fn catch(&self, setup: &Setup, run: &AnyRun) -> Option<(Micros, Input)> {
+    fn catch(&self, setup: &Setup, run: &Session) -> Option<(Micros, Input)> {
         let armed = self.armed.filter(|_| !run.status().in_past)?;
         let (_, offer) = setup.moves(armed).inputs.first()?;
         let input = setup.playground.input(*offer, &run.state)?;
@@ -57,7 +56,7 @@ impl Agenda {
     }
 
     /// The time beyond which the run must not go before [`Self::perform`].
-    pub fn next_at(&self, setup: &Setup, run: &AnyRun) -> Option<Micros> {
+    pub fn next_at(&self, setup: &Setup, run: &Session) -> Option<Micros> {
         let halfway_at = self.catch(setup, run).map(|(at, _)| at);
         // Until the awaited message is in flight, the run stops after every step, since any may send it.
         let catch = halfway_at.or(self.armed.and(run.next_at()));
@@ -66,7 +65,7 @@ impl Agenda {
     }
 
     /// Injects the inputs that are due. Returns `None` if there were none, and otherwise whether all were accepted.
-    pub fn perform(&mut self, setup: &Setup, run: &mut AnyRun) -> Option<bool> {
+    pub fn perform(&mut self, setup: &Setup, run: &mut Session) -> Option<bool> {
         let mut all_accepted = None;
         if let Some((_, input)) = self.catch(setup, run).filter(|(at, _)| *at <= run.now) {
             self.armed = None;
@@ -83,7 +82,7 @@ impl Agenda {
 
     /// About how many seconds it takes to watch a run up to a time, at the speed at which labels can be read. It
     /// plays a copy of the run frame by frame, and counts the frames.
-    pub fn reading_s(mut self, setup: &Setup, run: &AnyRun, end: Micros) -> f64 {
+    pub fn reading_s(mut self, setup: &Setup, run: &Session, end: Micros) -> f64 {
         let (mut ahead, mut clock, mut frames) = (run.fork(), ReadingClock::default(), 0);
         let script = &run.branch().script;
         ahead.plan(&script.0[script.count_before(run.state.at.steps)..]);

@@ -6,7 +6,7 @@ use super::other_side::OtherSide;
 use super::setup::{Setup, Side};
 use super::view::in_order;
 use crate::session::lesson::playground::Outcome;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use engine::i18n::Lang;
 use engine::sim::Micros;
 
@@ -31,7 +31,7 @@ pub(super) struct Answer {
 
 impl Answer {
     /// `None` until an optional suggestion follows the result. Reuses `cached` if it is for the same press.
-    pub fn of(setup: &Setup, (side, run): (Side, &AnyRun), acts: &Acts, cached: Option<Self>) -> Option<Self> {
+    pub fn of(setup: &Setup, (side, run): (Side, &Session), acts: &Acts, cached: Option<Self>) -> Option<Self> {
         let press = acts.press_after_outcomes(setup)?;
         let at = press.at - Micros(1);
         if let Some(cached) = cached.filter(|it| (it.at, it.next) == (at, press.suggestion)) {

@@ -9,7 +9,7 @@ use super::settling::{OutcomesAhead, Settling, Verdicts};
 use super::setup::{Setup, Side};
 use crate::session::lesson::playground::Outcome;
 use crate::session::narration::report::titles;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::world::state::State;
 use core::cell::OnceCell;
 use engine::i18n::{Lang, Text, say};
@@ -40,7 +40,7 @@ pub(super) struct Snapshot {
 
 impl Comparison {
     /// For a `run` that is shown, and is on this `side`.
-    pub fn new(setup: &Setup, side: Side, run: &AnyRun, acts: &Acts) -> Self {
+    pub fn new(setup: &Setup, side: Side, run: &Session, acts: &Acts) -> Self {
         Self {
             other: OtherSide::new(setup, side, run, acts),
             missing: (side.other(), Vec::new()),
@@ -50,8 +50,8 @@ impl Comparison {
     }
 
     /// The time at which to compare: the present, capped at the later of the horizon and the time of `RECORDS_MAX`.
-    pub fn due_at(&self, run: &AnyRun, horizon: Micros) -> Micros {
-        let limit = |run: &AnyRun| run.trace().head(RecordId(RECORDS_MAX)).map_or(Micros::MAX, |record| record.at);
+    pub fn due_at(&self, run: &Session, horizon: Micros) -> Micros {
+        let limit = |run: &Session| run.trace().head(RecordId(RECORDS_MAX)).map_or(Micros::MAX, |record| record.at);
         let first_limit = limit(run).min(limit(&self.other.run));
         run.now.min(horizon.max(first_limit))
     }
@@ -61,7 +61,7 @@ impl Comparison {
     pub fn play(
         &mut self,
         setup: &Setup,
-        run: &AnyRun,
+        run: &Session,
         [until, horizon]: [Micros; 2],
         time_to_stop: &dyn Fn() -> bool,
     ) -> bool {
@@ -77,7 +77,7 @@ impl Comparison {
     }
 
     /// Takes both states at the moment that is due. The other side must have been played up to it.
-    pub fn compare(&mut self, setup: &Setup, (side, run): (Side, &AnyRun), horizon: Micros) {
+    pub fn compare(&mut self, setup: &Setup, (side, run): (Side, &Session), horizon: Micros) {
         let at = self.due_at(run, horizon).min(self.other.run.now);
         let script = &run.branch().script;
         // The reader may have gone back to just before an act, which the other side then has not had either.
@@ -105,7 +105,7 @@ impl Comparison {
     pub fn look_ahead(
         &mut self,
         setup: &Setup,
-        (side, run, acts): (Side, &AnyRun, &Acts),
+        (side, run, acts): (Side, &Session, &Acts),
         horizon: Micros,
         time_to_stop: &dyn Fn() -> bool,
     ) -> bool {
@@ -124,7 +124,7 @@ impl Comparison {
     }
 
     /// What becomes of the outcomes that were last compared. `None` until that is known.
-    pub fn ahead(&self, setup: &Setup, (side, run): (Side, &AnyRun), horizon: Micros) -> Option<OutcomesAhead> {
+    pub fn ahead(&self, setup: &Setup, (side, run): (Side, &Session), horizon: Micros) -> Option<OutcomesAhead> {
         let (Snapshot { at, states, .. }, runs) = (self.snapshot.as_ref()?, self.runs(side, run));
         let settling = self.settling.as_ref().filter(|it| !it.is_outdated(horizon.max(*at)))?;
         let (sides, outcomes) =
@@ -132,13 +132,13 @@ impl Comparison {
         settling.ahead(&Verdicts::new(setup, sides, outcomes, settling.has_own_acts), *at, horizon)
     }
 
-    fn lessons_outcomes(&self, setup: &Setup, (side, run): (Side, &AnyRun), lang: Lang) -> Option<&[Outcome; 2]> {
+    fn lessons_outcomes(&self, setup: &Setup, (side, run): (Side, &Session), lang: Lang) -> Option<&[Outcome; 2]> {
         let (snapshot, runs) = (self.snapshot.as_ref()?, self.runs(side, run));
         let read = || outcomes(setup, Side::BOTH.map(|it| (runs[it], &snapshot.states[it])), lang);
         Some(snapshot.outcomes[usize::from(lang == Lang::Zh)].get_or_init(read))
     }
 
-    fn runs<'a>(&'a self, side: Side, run: &'a AnyRun) -> [&'a AnyRun; 2] {
+    fn runs<'a>(&'a self, side: Side, run: &'a Session) -> [&'a Session; 2] {
         Side::BOTH.map(|it| if it == side { run } else { &self.other.run })
     }
 
@@ -146,7 +146,7 @@ impl Comparison {
     pub fn outcomes(
         &self,
         setup: &Setup,
-        (side, run): (Side, &AnyRun),
+        (side, run): (Side, &Session),
         is_settled: bool,
         lang: Lang,
     ) -> Option<[Outcome; 2]> {

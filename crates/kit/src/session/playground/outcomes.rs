@@ -2,7 +2,7 @@
 
 use super::setup::{Setup, Side};
 use crate::session::lesson::playground::Outcome;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::script::Entry;
 use crate::session::world::state::State;
 use crate::session::world::trace::AnyEvent;
@@ -13,7 +13,7 @@ use engine::sim::{Input, Micros};
 const REQUESTS_MAX: usize = 4;
 
 /// Each side is a run, and a state that it has been in.
-pub(super) fn outcomes(setup: &Setup, sides: [(&AnyRun, &State); 2], lang: Lang) -> [Outcome; 2] {
+pub(super) fn outcomes(setup: &Setup, sides: [(&Session, &State); 2], lang: Lang) -> [Outcome; 2] {
     let mut both = Side::BOTH.map(|side| {
         let (run, state) = sides[side];
         setup.playground.outcome([&setup.starts[side].state, state], run.trace(), lang)
@@ -38,7 +38,7 @@ pub(super) fn outcomes(setup: &Setup, sides: [(&AnyRun, &State); 2], lang: Lang)
 pub(super) fn answers(
     setup: &Setup,
     side: Side,
-    (run, state): (&AnyRun, &State),
+    (run, state): (&Session, &State),
     lang: Lang,
 ) -> Vec<(Micros, Option<String>)> {
     let script = &run.branch().script;
@@ -49,7 +49,7 @@ pub(super) fn answers(
 }
 
 /// What the client has been told of a request by the time of a state. `None` if the request has not begun.
-fn answer(run: &AnyRun, state: &State, entry: &Entry, lang: Lang) -> Option<String> {
+fn answer(run: &Session, state: &State, entry: &Entry, lang: Lang) -> Option<String> {
     let (Input::Request(client, payload), trace) = (&entry.input, run.trace()) else { return None };
     let (request, name) = (state.world.request(payload, lang)?, state.world.name(*client));
     let mut records = trace.range(run.first_record(entry.step, entry.at)?.id.0, state.at.records);

@@ -13,11 +13,10 @@ use super::answer::Answer;
 use super::comparison::Comparison;
 use super::setup::{Open, Setup, Side};
 use crate::board::Remedy;
-use crate::session::api::session::Session;
 use crate::session::lesson::playground::PLAYGROUND_SEED;
 use crate::session::narration::report::last_gesture;
 use crate::session::play::remedies::remedies;
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use engine::i18n::Lang;
 use engine::sim::{Input, Micros};
 
@@ -60,44 +59,34 @@ pub struct Player {
     start_remedies: Vec<Remedy>,
 }
 
-const EXPECT_KIT_RUN: &str = "a player is made only for a run of the kit";
-
-pub(super) fn any(run: &dyn Session) -> &AnyRun {
-    AnyRun::of(run).expect(EXPECT_KIT_RUN)
-}
-
-fn any_mut(run: &mut dyn Session) -> &mut AnyRun {
-    AnyRun::of_mut(run).expect(EXPECT_KIT_RUN)
-}
-
 impl Player {
     /// Whether there is a playground that goes with a run.
-    pub fn exists_for(run: &dyn Session) -> bool {
-        AnyRun::of(run).is_some_and(|run| run.state.world.playground(&run.params).is_some())
+    pub fn exists_for(run: &Session) -> bool {
+        run.state.world.playground(&run.params).is_some()
     }
 
     /// Whether the run's playground belongs to a story other than the lesson's first.
-    pub fn is_of_later_story(run: &dyn Session) -> bool {
-        let playground = AnyRun::of(run).and_then(|run| run.state.world.playground(&run.params));
+    pub fn is_of_later_story(run: &Session) -> bool {
+        let playground = run.state.world.playground(&run.params);
         playground.is_some_and(|it| it.plan().question.is_some())
     }
 
     /// Opens the playground that goes with the run `like`, at its start and with the safeguard.
-    pub fn start(like: &dyn Session, open: Open) -> Option<(Self, Box<dyn Session>)> {
-        let setup = Setup::of(AnyRun::of(like)?, open)?;
-        let run = setup.starts[Side::With].fork().boxed();
+    pub fn start(like: &Session, open: Open) -> Option<(Self, Box<Session>)> {
+        let setup = Setup::of(like, open)?;
+        let run = Box::new(setup.starts[Side::With].fork());
         Some((Self::new(setup, Side::With), run))
     }
 
     /// The player of a run that began in a playground.
-    pub fn resume(run: &dyn Session, open: Open) -> Option<Self> {
-        let any = AnyRun::of(run).filter(|run| {
-            run.seed == PLAYGROUND_SEED
-                && run.branch().script.0.len() <= RESUMED_INPUTS_MAX
-                && run.branch().steps <= RESUMED_STEPS_MAX
-        })?;
-        let setup = Setup::of(any, open)?;
-        let side = setup.side_of(any)?;
+    pub fn resume(run: &Session, open: Open) -> Option<Self> {
+        let branch = run.branch();
+        if run.seed != PLAYGROUND_SEED || branch.script.0.len() > RESUMED_INPUTS_MAX || branch.steps > RESUMED_STEPS_MAX
+        {
+            return None;
+        }
+        let setup = Setup::of(run, open)?;
+        let side = setup.side_of(run)?;
         let mut player = Self::new(setup, side);
         player.update(run);
         Some(player)
@@ -132,17 +121,17 @@ impl Player {
     }
 
     /// Catches up with the acts of the run.
-    pub fn update(&mut self, run: &dyn Session) {
-        if self.acts.update(&self.setup, any(run), &self.agenda) {
+    pub fn update(&mut self, run: &Session) {
+        if self.acts.update(&self.setup, run, &self.agenda) {
             self.comparison = None;
-            self.answer = Answer::of(&self.setup, (self.side, any(run)), &self.acts, self.answer.take());
+            self.answer = Answer::of(&self.setup, (self.side, run), &self.acts, self.answer.take());
             self.rest_and_horizon = self.acts.rest_and_horizon(&self.setup);
         }
     }
 
     /// Prepares for an act of the learner's own. The start cannot be changed, and a new branch has no presses planned.
-    pub fn before_act(&mut self, run: &mut dyn Session) {
-        let (run, start) = (any_mut(run), &self.setup.starts[self.side]);
+    pub fn before_act(&mut self, run: &mut Session) {
+        let start = &self.setup.starts[self.side];
         if (run.state.at.steps, run.now) < (start.state.at.steps, start.now) {
             run.go_before(start.state.at.steps, start.now);
         }
@@ -153,7 +142,7 @@ impl Player {
     }
 
     /// Follows a suggestion now. The press before it is first played to its end, so quick presses give the same run.
-    pub fn press(&mut self, run: &mut dyn Session, suggestion: usize) -> Tick {
+    pub fn press(&mut self, run: &mut Session, suggestion: usize) -> Tick {
         self.agenda.is_armed_last = self.setup.moves(suggestion).catches;
         if self.agenda.is_armed_last {
             self.agenda.armed = Some(suggestion);
@@ -162,10 +151,10 @@ impl Player {
         self.finish(run);
         let starts_over = self.setup.plan().suggestions[suggestion].starts_over;
         if let Some(first) = self.acts.presses.first().filter(|_| starts_over) {
-            any_mut(run).go_before(first.step, first.at);
+            run.go_before(first.step, first.at);
         }
         self.before_act(run);
-        let (moves, from) = (self.setup.moves(suggestion), any(run).now);
+        let (moves, from) = (self.setup.moves(suggestion), run.now);
         let inputs = moves.inputs.iter().map(|(at, offer)| (from + *at, *offer));
         self.agenda.planned = inputs.collect();
         (self.agenda.busy_until, self.will_rest) = (from + moves.span, true);
@@ -175,9 +164,9 @@ impl Player {
     }
 
     /// Plays the rest of the press that is under way, at once.
-    fn finish(&mut self, session: &mut dyn Session) {
-        while self.is_busy(session) {
-            let (run, end) = (any_mut(session), self.agenda.busy_until);
+    fn finish(&mut self, run: &mut Session) {
+        while self.is_busy(run) {
+            let end = self.agenda.busy_until;
             let until = self.agenda.next_at(&self.setup, run).map_or(end, |at| at.min(end)).max(run.now);
             while run.next_at().is_some_and(|at| at <= until) {
                 if !run.step() {
@@ -188,13 +177,13 @@ impl Player {
             if run.now < until {
                 return;
             }
-            self.tick(session);
+            self.tick(run);
         }
     }
 
     /// Whether a press is still being played.
-    pub(super) fn is_busy(&self, run: &dyn Session) -> bool {
-        !self.agenda.planned.is_empty() || self.will_rest && any(run).now < self.agenda.busy_until
+    pub(super) fn is_busy(&self, run: &Session) -> bool {
+        !self.agenda.planned.is_empty() || self.will_rest && run.now < self.agenda.busy_until
     }
 
     /// The virtual time that playback is heading for, and how many real seconds it may take. `None` before any act.
@@ -212,34 +201,33 @@ impl Player {
     }
 
     /// Sets the pace after an act.
-    pub fn hurry(&mut self, run: &dyn Session) {
+    pub fn hurry(&mut self, run: &Session) {
         self.update(run);
-        self.haste = self
-            .goal()
-            .map_or(1.0, |(end, seconds)| self.agenda.clone().reading_s(&self.setup, any(run), end) / seconds);
+        self.haste =
+            self.goal().map_or(1.0, |(end, seconds)| self.agenda.clone().reading_s(&self.setup, run, end) / seconds);
     }
 
     /// How many times faster than reading speed the run plays now.
-    pub fn haste(&self, run: &dyn Session) -> f64 {
-        let goal = self.goal().filter(|(end, _)| any(run).now < *end);
+    pub fn haste(&self, run: &Session) -> f64 {
+        let goal = self.goal().filter(|(end, _)| run.now < *end);
         goal.map_or(1.0, |_| self.haste.max(1.0))
     }
 
     /// The time beyond which the run must not go before [`Self::tick`].
-    pub fn next_at(&self, run: &dyn Session) -> Option<Micros> {
-        let (run, goal) = (any(run), self.goal().map(|(end, _)| end));
+    pub fn next_at(&self, run: &Session) -> Option<Micros> {
+        let goal = self.goal().map(|(end, _)| end);
         let goal = goal.filter(|end| self.will_rest || *end > run.now);
         let next = goal.into_iter().chain(self.agenda.next_at(&self.setup, run));
         next.min().map(|at| at.max(run.now))
     }
 
     /// Does what is due, after the run has reached a time.
-    pub fn tick(&mut self, run: &mut dyn Session) -> Tick {
-        if let Some(was_possible) = self.agenda.perform(&self.setup, any_mut(run)) {
+    pub fn tick(&mut self, run: &mut Session) -> Tick {
+        if let Some(was_possible) = self.agenda.perform(&self.setup, run) {
             self.update(run);
             return if was_possible { Tick::Acted } else { Tick::Refused };
         }
-        let has_reached_goal = self.goal().is_none_or(|(end, _)| end <= any(run).now);
+        let has_reached_goal = self.goal().is_none_or(|(end, _)| end <= run.now);
         if self.will_rest && has_reached_goal && self.agenda.planned.is_empty() {
             self.will_rest = false;
             return Tick::Rests;
@@ -253,7 +241,7 @@ impl Player {
     }
 
     /// Takes back the last press or act as a whole.
-    pub fn undo(&mut self, run: &mut dyn Session) {
+    pub fn undo(&mut self, run: &mut Session) {
         // The press of each input, from the latest back to the last input that was not suggested.
         let mut presses = self.acts.all.iter().rev().map_while(|act| Some(self.acts.presses[act.part_of?.0]));
         let (mut armed, mut press) = (self.agenda.armed, presses.next());
@@ -268,10 +256,10 @@ impl Player {
         let rewind_to = match press {
             _ if only_disarms => None,
             Some(press) => Some((press.step, press.at)),
-            None => last_gesture(any(run), self.first_step()),
+            None => last_gesture(run, self.first_step()),
         };
         if let Some((step, at)) = rewind_to {
-            any_mut(run).take_back(step, at);
+            run.take_back(step, at);
         }
         (self.agenda, self.will_rest) = (Agenda::default(), false);
         self.update(run);
@@ -280,18 +268,18 @@ impl Player {
 
     /// Compares both sides at the run's moment and looks ahead, until that is done or it is `time_to_stop`. Returns
     /// whether it is done.
-    pub fn work(&mut self, run: &dyn Session, time_to_stop: &dyn Fn() -> bool) -> bool {
+    pub fn work(&mut self, run: &Session, time_to_stop: &dyn Fn() -> bool) -> bool {
         if !self.compare(run, time_to_stop) {
             return false;
         }
         let ready = self.comparison.as_mut().zip(self.rest_and_horizon).filter(|_| self.agenda.planned.is_empty());
         ready.is_none_or(|(comparison, (_, horizon))| {
-            comparison.look_ahead(&self.setup, (self.side, any(run), &self.acts), horizon, time_to_stop)
+            comparison.look_ahead(&self.setup, (self.side, run, &self.acts), horizon, time_to_stop)
         })
     }
 
-    fn compare(&mut self, run: &dyn Session, time_to_stop: &dyn Fn() -> bool) -> bool {
-        let (run, setup, Some((_, horizon))) = (any(run), &self.setup, self.rest_and_horizon) else {
+    fn compare(&mut self, run: &Session, time_to_stop: &dyn Fn() -> bool) -> bool {
+        let (setup, Some((_, horizon))) = (&self.setup, self.rest_and_horizon) else {
             return true;
         };
         let comparison = self.comparison.get_or_insert_with(|| Comparison::new(setup, self.side, run, &self.acts));
@@ -304,9 +292,8 @@ impl Player {
 
     /// Puts the other side's run in the place of this one, just before the first act, to be played at least up to the
     /// present. Switching back restores this one.
-    pub fn switch(&mut self, session: &mut dyn Session) {
-        self.compare(session, &|| false);
-        let run = any_mut(session);
+    pub fn switch(&mut self, run: &mut Session) {
+        self.compare(run, &|| false);
         let known_until = run.branch().known_until;
         // If an act targets a message, the other side may send that message later, and so must be played further.
         let targets_message = |act: &LearnerInput| matches!(act.entry.input, Input::Message(..));
@@ -330,6 +317,6 @@ impl Player {
             self.agenda.busy_until = self.rest_and_horizon.map_or(end, |(rest, _)| rest);
         }
         self.will_rest = self.rest_and_horizon.is_some();
-        self.hurry(session);
+        self.hurry(run);
     }
 }

@@ -7,8 +7,8 @@ use super::other_side::OtherSide;
 use super::outcomes::{answers, outcomes};
 use super::setup::{Setup, Side};
 use crate::session::lesson::playground::Outcome;
-use crate::session::run::any_run::AnyRun;
 use crate::session::run::future::{Future, Halt};
+use crate::session::run::session::Session;
 use crate::session::world::state::State;
 use engine::i18n::Lang;
 use engine::sim::Micros;
@@ -40,7 +40,7 @@ pub(super) struct Verdicts {
 
 impl Verdicts {
     /// The outcomes are in English. Each side is a run, and a state that it has been in.
-    pub fn new(setup: &Setup, sides: [(&AnyRun, &State); 2], outcomes: &[Outcome; 2], has_own_acts: bool) -> Self {
+    pub fn new(setup: &Setup, sides: [(&Session, &State); 2], outcomes: &[Outcome; 2], has_own_acts: bool) -> Self {
         let told = Side::BOTH.into_iter().filter(|_| has_own_acts);
         let answers = told.flat_map(|side| answers(setup, side, sides[side], Lang::En)).collect();
         Self { outcomes: without_counts(outcomes), answers }
@@ -71,7 +71,7 @@ pub(super) struct Settling {
 }
 
 impl Settling {
-    pub fn new(runs: [&AnyRun; 2], from: Micros, catching_up: Option<(Side, OtherSide)>, has_own_acts: bool) -> Self {
+    pub fn new(runs: [&Session; 2], from: Micros, catching_up: Option<(Side, OtherSide)>, has_own_acts: bool) -> Self {
         let futures = runs.map(|run| Future::of_branch(run, from));
         Self { from, futures, catching_up, readings: Vec::new(), is_exhausted: false, has_own_acts }
     }

@@ -1,24 +1,23 @@
 //! Builds a playground's two starting runs, with the safeguard and without it, by playing its prepared moves.
 
 use crate::session::api::limits::STEPS_MAX;
-use crate::session::api::session::Session;
 use crate::session::lesson::params::{EDITION, ParamError, Params};
 use crate::session::lesson::playground::{Moves, PLAYGROUND_SEED, Plan};
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use crate::session::world::playground::AnyPlayground;
 
 /// Starts a run of a lesson.
-pub(super) type Open = fn(Params, u64) -> Result<Box<dyn Session>, ParamError>;
+pub(super) type Open = fn(Params, u64) -> Result<Box<Session>, ParamError>;
 
 pub(super) struct Setup {
     pub playground: Box<dyn AnyPlayground>,
     /// The start with the safeguard, and without it.
-    pub starts: [AnyRun; 2],
+    pub starts: [Session; 2],
 }
 
 impl Setup {
     /// The playground that goes with a run.
-    pub fn of(run: &AnyRun, open: Open) -> Option<Self> {
+    pub fn of(run: &Session, open: Open) -> Option<Self> {
         let playground = run.state.world.playground(&run.params)?;
         let (plan, specs) = (playground.plan(), run.param_specs());
         let [with, without] = plan.safeguard.settings;
@@ -29,7 +28,7 @@ impl Setup {
         }
         let without = with.with_each(specs, without).ok()?;
         let start = |params| {
-            let mut run = AnyRun::of(&*open(params, PLAYGROUND_SEED).ok()?)?.fork();
+            let mut run = *open(params, PLAYGROUND_SEED).ok()?;
             run.set_questions(false);
             for (at, offer) in &plan.start.inputs {
                 run.advance(*at, STEPS_MAX);
@@ -57,7 +56,7 @@ impl Setup {
     }
 
     /// The side whose prepared start is a prefix of this run, if any.
-    pub fn side_of(&self, run: &AnyRun) -> Option<Side> {
+    pub fn side_of(&self, run: &Session) -> Option<Side> {
         Side::BOTH.into_iter().find(|side| {
             let start = &self.starts[*side];
             let (branch, steps) = (run.branch(), start.state.at.steps);

@@ -4,14 +4,13 @@
 //! which the last act should have had its effects. Each side's one-line *outcome* is final then, or when it settles.
 
 use super::answer::AnswerView;
-use super::player::{Player, any};
+use super::player::Player;
 use super::settling::OutcomesAhead;
 use super::setup::Side;
-use crate::session::api::session::Session;
 use crate::session::api::views::PropertyView;
 use crate::session::lesson::playground::{Outcome, Sentence};
 use crate::session::narration::report::{Consequence, Report};
-use crate::session::run::any_run::AnyRun;
+use crate::session::run::session::Session;
 use engine::checks::{Kind, Verdict};
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, Micros, NodeId};
@@ -81,13 +80,13 @@ pub struct PromiseView {
 
 /// The lesson's main guarantee, or a broken property if the main one is not. In a playground, the side with the
 /// safeguard decides which is the main one.
-pub fn promise(run: &dyn Session, player: Option<&Player>, lang: Lang) -> Option<PromiseView> {
-    let (promises, properties) = (AnyRun::of(run)?.state.world.promises(), run.properties());
+pub fn promise(run: &Session, player: Option<&Player>, lang: Lang) -> Option<PromiseView> {
+    let (promises, properties) = (run.state.world.promises(), run.properties());
     let safeguarded = player.map(|player| player.setup.starts[Side::With].properties());
     let candidates = safeguarded.as_ref().unwrap_or(&properties);
     let promised = promises.iter().find_map(|promise| candidates.iter().find(|it| it.id == promise.property));
     let main = promised.or(candidates.iter().find(|it| it.kind == Kind::Always))?;
-    let broken = properties.iter().enumerate().filter(|(index, _)| any(run).broken_at(*index).is_some());
+    let broken = properties.iter().enumerate().filter(|(index, _)| run.broken_at(*index).is_some());
     // `false` sorts first, so a violation is preferred to a promise that was not claimed, and then the main property.
     let order = |it: &&PropertyView| (!matches!(it.verdict, Verdict::Violated(..)), it.id != main.id);
     let shown = broken.map(|(_, it)| it).min_by_key(order).unwrap_or(main);
@@ -101,7 +100,7 @@ pub fn promise(run: &dyn Session, player: Option<&Player>, lang: Lang) -> Option
 
 impl Player {
     /// The playground as it stands.
-    pub fn view(&self, run: &dyn Session, lang: Lang) -> PlaygroundView {
+    pub fn view(&self, run: &Session, lang: Lang) -> PlaygroundView {
         let (plan, comparison) = (self.setup.plan(), self.comparison.as_ref());
         let indexes = 0..plan.suggestions.len();
         let suggestions: Vec<_> = indexes.map(|it| self.suggestion(run, it, lang)).collect();
@@ -112,7 +111,7 @@ impl Player {
         let (snapshot, horizon) =
             (comparison.and_then(|it| it.snapshot.as_ref()), self.rest_and_horizon.map(|(_, at)| at));
         let ahead = comparison.zip(horizon).filter(|_| self.agenda.planned.is_empty());
-        let ahead = ahead.and_then(|(it, horizon)| it.ahead(&self.setup, (self.side, any(run)), horizon));
+        let ahead = ahead.and_then(|(it, horizon)| it.ahead(&self.setup, (self.side, run), horizon));
         let is_settled = snapshot.is_some_and(|snapshot| {
             let has_settled = matches!(ahead, Some(OutcomesAhead::Settle { at, .. }) if at <= snapshot.at);
             has_settled || snapshot.is_at_limit && self.agenda.planned.is_empty()
@@ -124,17 +123,17 @@ impl Player {
             question: plan.question.as_ref().map(|it| it.get(lang).to_owned()),
             scene: plan.scene.get(lang).to_owned(),
             next: (after_last_press..suggestions.len()).find(is_due),
-            starter: self.starter(any(run), &suggestions),
+            starter: self.starter(run, &suggestions),
             awaited: self.agenda.awaited(&self.setup),
             suggestions,
             sides: [0, 1].map(|side| plan.safeguard.labels[side].get(lang).to_owned()),
             side: self.side as usize,
-            outcomes: comparison.and_then(|it| it.outcomes(&self.setup, (self.side, any(run)), is_settled, lang)),
+            outcomes: comparison.and_then(|it| it.outcomes(&self.setup, (self.side, run), is_settled, lang)),
             is_settled,
             ahead,
             is_resting: !self.will_rest && self.acts.are_as_suggested(),
             compared_at: snapshot.filter(|it| it.is_at_limit).map(|it| it.at),
-            answer: self.answer(any(run), lang),
+            answer: self.answer(run, lang),
             horizon,
             missing: missing.unwrap_or_default(),
             has_acts: !self.acts.all.is_empty() || self.agenda.armed.is_some(),
@@ -143,7 +142,7 @@ impl Player {
     }
 
     /// See [`PlaygroundView::starter`]. A suggestion that has not been pressed is preferred.
-    fn starter(&self, run: &AnyRun, views: &[SuggestionView]) -> Option<usize> {
+    fn starter(&self, run: &Session, views: &[SuggestionView]) -> Option<usize> {
         let is_idle = run.next_at().is_none() && !self.acts.are_as_suggested();
         let makes_request = |index: &usize| {
             let suggestion = &self.setup.plan().suggestions[*index];
@@ -157,12 +156,12 @@ impl Player {
             .min_by_key(|it| views[*it].is_done)
     }
 
-    fn suggestion(&self, run: &dyn Session, index: usize, lang: Lang) -> SuggestionView {
+    fn suggestion(&self, run: &Session, index: usize, lang: Lang) -> SuggestionView {
         let suggestion = &self.setup.plan().suggestions[index];
         let is_armed = self.agenda.armed == Some(index);
         let is_done = is_armed || self.acts.presses.iter().any(|it| it.suggestion == index);
         let is_accepted = |(_, offer): &(Micros, usize)| {
-            let input = self.setup.playground.input(*offer, &any(run).state);
+            let input = self.setup.playground.input(*offer, &run.state);
             input.is_some_and(|input| run.check(&input).is_ok())
         };
         SuggestionView {
@@ -180,7 +179,7 @@ impl Player {
     }
 
     /// The time up to which the run is explained, if the lesson explains it.
-    fn explained_until(&self, run: &AnyRun) -> Option<Micros> {
+    fn explained_until(&self, run: &Session) -> Option<Micros> {
         let (_, horizon) = self.rest_and_horizon.filter(|_| self.acts.are_as_suggested())?;
         // While a press or a replay plays, sentences appear as their events happen. Afterwards a rewind keeps them all.
         Some(match self.will_rest {
@@ -189,15 +188,15 @@ impl Player {
         })
     }
 
-    fn answer(&self, run: &AnyRun, lang: Lang) -> Option<AnswerView> {
+    fn answer(&self, run: &Session, lang: Lang) -> Option<AnswerView> {
         let answer = self.answer.as_ref().filter(|it| Some(it.at) < self.explained_until(run))?;
         Some(answer.view(self.side, lang))
     }
 
     /// What followed, in the lesson's own sentences, without those of [`PlaygroundView::answer`]. `None` where the acts are
     /// to be narrated as in free play.
-    pub fn explanation(&self, run: &dyn Session, lang: Lang) -> Option<Report> {
-        let (run, start) = (any(run), &self.setup.starts[self.side].state);
+    pub fn explanation(&self, run: &Session, lang: Lang) -> Option<Report> {
+        let start = &self.setup.starts[self.side].state;
         let state = run.state_at(self.explained_until(run)?);
         let mut consequences = in_order(self.setup.playground.explain([start, &state], run.trace(), lang));
         if let Some((answer, view)) = self.answer.as_ref().zip(self.answer(run, lang)) {

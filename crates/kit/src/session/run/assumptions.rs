@@ -1,13 +1,13 @@
 //! Adjusts the verdicts of safety properties for broken assumptions. Once a disk has lost data, for example, a property
 //! is no longer guaranteed (`Unclaimed`). The verdict then says why, and whether it held anyway (`InFact`).
 
-use super::any_run::AnyRun;
+use super::session::Session;
 use crate::session::api::views::PropertyView;
 use engine::checks::{InFact, Kind, Mark, Verdict};
 use engine::i18n::{Text, text};
 use engine::sim::NodeId;
 
-impl AnyRun {
+impl Session {
     /// The property with this index, with its adjusted verdict.
     pub(super) fn property(&self, index: usize) -> Option<PropertyView> {
         let (mut view, in_fact) = self.state.world.property(index)?;
@@ -46,8 +46,8 @@ impl AnyRun {
         }
     }
 
-    /// See [`crate::session::Playable::exception`].
-    pub(crate) fn exception(&self, id: &str) -> Option<Text> {
+    /// Describes a failure that does not violate the property, because the property exempts faulty nodes.
+    pub fn exception(&self, id: &str) -> Option<Text> {
         let mut all = (0..).map_while(|index| self.state.world.property(index));
         match all.find(|(view, _)| view.id == id)? {
             (PropertyView { verdict: Verdict::Holding, .. }, InFact::Broken(_, how))

@@ -1,41 +1,32 @@
 //! Copying a run, and taking an act back.
 
-use super::any_run::{AnyRun, Branch};
-use crate::session::api::session::Session;
+use super::session::{Branch, Session};
 use crate::session::script::Entry;
 use crate::session::world::state::State;
 use crate::session::world::trace::AnyRecord;
 use engine::sim::Micros;
 
-impl AnyRun {
-    /// The run behind a session; `None` for one that is not the kit's.
-    pub(crate) fn of(run: &dyn Session) -> Option<&Self> {
-        run.as_any()?.downcast_ref()
-    }
-
-    pub(crate) fn of_mut(run: &mut dyn Session) -> Option<&mut Self> {
-        run.as_any_mut()?.downcast_mut()
-    }
-
-    /// An independent copy of the run up to the present, without its future or its other branches.
-    pub(crate) fn fork(&self) -> Self {
+impl Session {
+    /// An independent copy of the run up to the present.
+    pub fn fork(&self) -> Self {
         let (facts, state, trace) = (self.facts.clone(), self.state.clone(), self.trace().prefix(0));
-        let mut fork = Self::new(facts, self.params.clone(), self.seed, state, trace);
+        let mut fork = Self::assemble(facts, self.params.clone(), self.seed, state, trace);
         fork.branches[0] = Branch { parent: None, ..self.branch_so_far() };
         (fork.now, fork.questions, fork.violation_stops) = (self.now, self.questions, self.violation_stops);
         fork.passed = self.questions_met();
         fork
     }
 
-    /// See [`crate::session::judging_task`].
-    pub(crate) fn judging_task(&self, id: &str) -> Option<Self> {
+    /// A new run with the settings and the seed of this one, which judges a task even if it lacks that task's settings. Its
+    /// link opens an ordinary run, so this earns no homework.
+    pub fn judging_task(&self, id: &str) -> Option<Self> {
         let (mut facts, mut state) = (self.facts.clone(), self.state_after(0));
         let index = facts.tasks.iter().position(|task| task.id == id)?;
         if !core::mem::replace(&mut facts.tasks[index].fits, true) {
             let nth = facts.tasks[..index].iter().filter(|task| task.fits).count();
             state.world.add_goal(nth, index);
         }
-        Some(Self::new(facts, self.params.clone(), self.seed, state, self.trace().prefix(0)).started())
+        Some(Self::assemble(facts, self.params.clone(), self.seed, state, self.trace().prefix(0)).started())
     }
 
     /// A copy of the state after so many of this branch's steps.
@@ -67,7 +58,7 @@ impl AnyRun {
     }
 
     /// Goes back to the time `at`, just before a step, and forgets what came after it on this branch.
-    pub(crate) fn take_back(&mut self, step: u32, at: Micros) {
+    pub fn take_back(&mut self, step: u32, at: Micros) {
         self.go_before(step, at);
         let (id, now, kept) = (self.current, self.now, self.branch_so_far());
         let branch = &mut self.branches[id];

@@ -1,7 +1,7 @@
 //! The faults over time: when each began, and how long it lasted. They are read from the trace, so they
 //! rewind with the run.
 
-use super::any_run::AnyRun;
+use super::session::Session;
 use crate::session::api::views::FaultSpan;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
 use core::mem::discriminant;
@@ -9,7 +9,7 @@ use core::ops::Range;
 use engine::i18n::Lang;
 use engine::sim::{DiskFault, Input, LinkChange, LinkTo, Micros, NodeFault, NodeId};
 
-impl AnyRun {
+impl Session {
     /// The faults that still last, and the last `count` of those that ended at or after `since`.
     pub(super) fn faults_now(&self, since: Micros, count: usize, lang: Lang) -> Vec<FaultSpan> {
         // A torn write counts as this input. The record names the node, so the target is not read.

@@ -3,7 +3,7 @@
 //! A *round* is the time in which a request can be expected to end: the lesson's pace, and some trips over the slowest
 //! link. The *span* is how far ahead a statement about the future reaches.
 
-use super::any_run::AnyRun;
+use super::session::Session;
 use crate::session::api::limits::WORK_STRIDE;
 use crate::session::view::fault_labels::mean_latency;
 use engine::sim::Micros;
@@ -25,14 +25,14 @@ pub(crate) enum Halt {
 
 /// A copy of a run that has no verdicts, since the monitors take much of a step's time.
 pub(crate) struct Future {
-    pub run: AnyRun,
+    pub run: Session,
     steps_left: u32,
     work_max: u64,
 }
 
 impl Future {
     /// Starts at the time `at`, or at the run's present if that is earlier. The branch's remaining acts still happen.
-    pub fn of_branch(run: &AnyRun, at: Micros) -> Self {
+    pub fn of_branch(run: &Session, at: Micros) -> Self {
         let mut copy = run.fork();
         if at < copy.now {
             copy.take_back(run.steps_at(at), at);
@@ -42,7 +42,7 @@ impl Future {
         Self::new(copy)
     }
 
-    pub fn new(mut run: AnyRun) -> Self {
+    pub fn new(mut run: Session) -> Self {
         run.state.world.drop_monitors();
         Self { steps_left: STEPS_MAX, work_max: run.state.work() + WORK_MAX, run }
     }
@@ -52,13 +52,13 @@ impl Future {
         &mut self,
         until: Micros,
         time_to_stop: &dyn Fn() -> bool,
-        after_step: &mut dyn FnMut(&AnyRun),
+        after_step: &mut dyn FnMut(&Session),
     ) -> Halt {
         while self.run.next_at().is_some_and(|at| at <= until) {
             if time_to_stop() {
                 return Halt::Interrupted;
             }
-            if self.steps_left == 0 || self.run.state.work() > self.work_max || !self.run.step_once() {
+            if self.steps_left == 0 || self.run.state.work() > self.work_max || !self.run.step() {
                 return Halt::Exhausted;
             }
             self.steps_left -= 1;
@@ -69,7 +69,7 @@ impl Future {
     }
 }
 
-impl AnyRun {
+impl Session {
     pub(crate) fn round(&self) -> Micros {
         let (world, network) = (&self.state.world, self.state.world.network());
         let links = network.special().map(|(.., link)| link).chain([network.default_settings()]);

@@ -1,12 +1,12 @@
 //! The client history: requests and their replies. It is read from the trace, so it rewinds with the run.
 
-use super::any_run::AnyRun;
+use super::session::Session;
 use crate::session::api::history::{Moment, Operation, Outcome};
 use crate::session::world::trace::AnyEvent;
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 
-impl AnyRun {
+impl Session {
     /// See [`crate::session::Session::history`].
     pub(crate) fn history_now(&self, count: usize, lang: Lang) -> Vec<Operation> {
         self.history_from(0, count, lang)

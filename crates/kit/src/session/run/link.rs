@@ -93,7 +93,7 @@ pub struct Shared {
 /// The codec that writes and reads links and describes records. The page fetches it when the reader interacts: the
 /// initial view does not need it, and it is a third of the size of a lesson.
 struct Codec {
-    encode: fn(&Shared) -> Result<String, LinkError>,
+    encode: fn(&Shared, &[u8]) -> Result<String, LinkError>,
     decode: fn(&str) -> Result<Shared, LinkError>,
     tell: fn(&Told, &dyn Speaker, Lang) -> String,
     queries: Queries,
@@ -140,9 +140,6 @@ mod loaded {
 
 /// Fetches the link codec. Without it, links can be neither created nor opened.
 pub async fn fetch_links() -> Result<(), Missing> {
-    // Every lesson needs `AnyRun`. This reference keeps its code in the main wasm file, where it compresses better.
-    #[cfg(feature = "split")]
-    core::hint::black_box(super::any_run::AnyRun::boxed as fn(_) -> _);
     if loaded::get().is_none() {
         loaded::set(fetch_codec().await?);
     }
@@ -175,7 +172,11 @@ impl Shared {
 
     /// The run as text.
     pub fn encode(&self) -> Result<String, LinkError> {
-        loaded::get().map_or(Err(LinkError::Refused), |codec| (codec.encode)(self))
+        self.encode_with(&[])
+    }
+
+    pub(super) fn encode_with(&self, appendix: &[u8]) -> Result<String, LinkError> {
+        loaded::get().map_or(Err(LinkError::Refused), |codec| (codec.encode)(self, appendix))
     }
 
     /// Decodes a run from the text of a link.
@@ -183,11 +184,7 @@ impl Shared {
         loaded::get().map_or(Err(LinkError::Refused), |codec| (codec.decode)(text))
     }
 
-    fn to_link(&self) -> Result<String, LinkError> {
-        self.to_link_with(&[])
-    }
-
-    pub(super) fn to_link_with(&self, appendix: &[u8]) -> Result<String, LinkError> {
+    fn to_link(&self, appendix: &[u8]) -> Result<String, LinkError> {
         let mut plain = postcard::to_allocvec(self).map_err(|_| LinkError::TooLong)?;
         plain.extend_from_slice(appendix);
         if plain.len() > UNPACKED_BYTES_MAX {
@@ -221,7 +218,7 @@ impl Shared {
 #[doc(hidden)]
 pub fn split_link(link: &str) -> Result<(String, Vec<u8>), LinkError> {
     let (shared, appendix) = Shared::read_with_appendix(link)?;
-    Ok((shared.to_link()?, appendix))
+    Ok((shared.to_link(&[])?, appendix))
 }
 
 /// Packs the postcard of a [`Shared`] into the text of a link, which [`Shared::decode`] unpacks before examining the

@@ -1,7 +1,7 @@
 //! Looks ahead on a clone of the run, so that a story can go slowly while a message is on its way, and quickly while
 //! only timers and heartbeats are pending.
 
-use super::any_run::AnyRun;
+use super::session::Session;
 use crate::session::api::limits::WORK_STRIDE;
 use crate::session::api::views::Ahead;
 use engine::sim::Input;
@@ -10,7 +10,7 @@ use engine::sim::Input;
 /// not perform it, gives up after this many further steps.
 const STEPS_WITH_ACT_MAX: u32 = 2_000;
 
-impl AnyRun {
+impl Session {
     /// `STEPS_WITH_ACT_MAX`, or no limit if the story fast-forwards to the next card, which may be far ahead.
     fn steps_with_act_max(&self) -> u32 {
         let next = self.state.world.story_step(self.state.at.story.len());
@@ -46,8 +46,9 @@ impl AnyRun {
         false
     }
 
-    /// Finds the times of the next card, the next notable message, and the story's next act other than `done`.
-    pub(super) fn look_ahead(&self, done: Option<&Input>, steps_max: u32) -> Ahead {
+    /// Looks ahead on a clone, for at most `steps_max` steps, assuming no intervention. The story does not repeat an
+    /// act that it has already `done` for its next step.
+    pub fn ahead(&self, done: Option<&Input>, steps_max: u32) -> Ahead {
         let (mut state, mut steps_with_act_left) = (self.state.unmonitored(), self.steps_with_act_max());
         let next_card = state.at.story.len();
         let mut ahead = Ahead { from: self.now, ..Ahead::default() };

@@ -3,8 +3,7 @@
 //! Message ids differ between the runs. So an act on the third vote from S1 to S2 in the model waits for the third vote
 //! from S1 to S2 in the copy.
 
-use super::any_run::AnyRun;
-use crate::session::api::session::Session;
+use super::session::Session;
 use crate::session::script::Entry;
 use crate::session::world::trace::{AnyEvent, MessageType};
 use engine::sim::{Input, MessageId, Micros, NodeId};
@@ -13,7 +12,7 @@ use engine::sim::{Input, MessageId, Micros, NodeId};
 type MessageKind = (NodeId, NodeId, MessageType);
 
 /// The messages that a run has sent from this record on.
-fn sendings(run: &AnyRun, from: u32) -> impl Iterator<Item = (MessageId, MessageKind)> {
+fn sendings(run: &Session, from: u32) -> impl Iterator<Item = (MessageId, MessageKind)> {
     let trace = run.trace();
     let records = trace.range(from, u32::MAX);
     let sent = records.filter(|record| matches!(record.what, AnyEvent::Sent));
@@ -39,7 +38,7 @@ struct Pending {
 }
 
 /// The kind of a message of the model, and how many of the kind went before it.
-fn kind_and_ordinal(model: &AnyRun, id: MessageId) -> Option<(MessageKind, usize)> {
+fn kind_and_ordinal(model: &Session, id: MessageId) -> Option<(MessageKind, usize)> {
     let (_, kind) = sendings(model, 0).find(|(sent, _)| *sent == id)?;
     let before = sendings(model, 0).take_while(|(sent, _)| *sent != id);
     let count = before.filter(|(_, other)| *other == kind).count();
@@ -47,7 +46,7 @@ fn kind_and_ordinal(model: &AnyRun, id: MessageId) -> Option<(MessageKind, usize
 }
 
 /// Adapts the input of the act with this index to the copy; `None` if it has no counterpart there.
-pub(crate) type Translate<'a> = &'a dyn Fn(usize, Input, &dyn Session) -> Option<Input>;
+pub(crate) type Translate<'a> = &'a dyn Fn(usize, Input, &Session) -> Option<Input>;
 
 /// Repeats every input as it is.
 pub(crate) const UNCHANGED: Translate<'static> = &|_, input, _| Some(input);
@@ -66,10 +65,10 @@ pub(crate) struct Mirror {
 impl Mirror {
     /// Takes acts of the `model`, each with its value for `Pending::precedes_event`. `first_steps` are the step counts
     /// of the model and the copy at a point where the two runs correspond.
-    pub fn new(model: &dyn Session, acts: &[(&Entry, bool)], first_steps: (u32, u32)) -> Self {
+    pub fn new(model: &Session, acts: &[(&Entry, bool)], first_steps: (u32, u32)) -> Self {
         let pending = |(index, &(entry, precedes_event)): (usize, &(&Entry, bool))| {
             let awaits = match entry.input {
-                Input::Message(id, _) => AnyRun::of(model).and_then(|model| kind_and_ordinal(model, id)),
+                Input::Message(id, _) => kind_and_ordinal(model, id),
                 _ => None,
             };
             Pending { index, entry: entry.clone(), precedes_event, at: entry.at, input: entry.input.clone(), awaits }
@@ -88,10 +87,8 @@ impl Mirror {
     }
 
     /// Takes the run's next step or does the next act, whichever is first. False if neither is due by `until`.
-    pub fn step(&mut self, run: &mut dyn Session, until: Micros, translate: Translate) -> bool {
-        if let Some(run) = AnyRun::of(run) {
-            self.find_messages(run);
-        }
+    pub fn step(&mut self, run: &mut Session, until: Micros, translate: Translate) -> bool {
+        self.find_messages(run);
         let status = run.status();
         let next = self.next_act().filter(|(_, at)| *at <= until).map(|(index, _)| index);
         let event_comes_first =
@@ -101,10 +98,7 @@ impl Mirror {
         }
         let Some(next) = next else { return false };
         let Pending { index, entry, at, input, .. } = self.pending.remove(next);
-        match AnyRun::of_mut(run) {
-            Some(run) => run.wait_until(at.max(status.now)),
-            None => _ = run.advance(at, 1),
-        }
+        run.wait_until(at.max(status.now));
         self.last_steps = (entry.step, status.step);
         if translate(index, input, run).is_none_or(|input| run.inject(input).is_err()) {
             self.refused.push(entry);
@@ -123,7 +117,7 @@ impl Mirror {
     }
 
     /// Looks through the copy's new messages, and points each waiting act at its message once that has been sent.
-    fn find_messages(&mut self, run: &AnyRun) {
+    fn find_messages(&mut self, run: &Session) {
         if self.pending.iter().all(|it| it.awaits.is_none()) {
             return;
         }
@@ -161,7 +155,7 @@ impl Mirror {
 }
 
 /// The time `at` if a message is on its way then, or else when it is halfway.
-fn while_in_flight(run: &AnyRun, id: MessageId, at: Micros) -> Micros {
+fn while_in_flight(run: &Session, id: MessageId, at: Micros) -> Micros {
     let mut flights = run.state.world.flights().into_iter();
     let not_flying_then = flights.find(|it| it.id == id && !(it.leg.from_at..it.leg.until_at).contains(&at));
     not_flying_then.map_or(at, |flight| flight.halfway_at())

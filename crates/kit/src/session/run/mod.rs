@@ -1,6 +1,5 @@
 //! A run of any lesson: branches, seeking, queries and links.
 
-pub(super) mod any_run;
 mod assumptions;
 mod checkpoints;
 mod editing;
@@ -9,10 +8,11 @@ pub(super) mod future;
 mod history;
 pub(super) mod link;
 mod lookahead;
+mod methods;
 pub(super) mod mirror;
 mod queries;
 mod replay;
-mod session_impl;
+pub(super) mod session;
 mod span_cache;
 mod strip;
 pub(super) mod typed;

@@ -1,7 +1,7 @@
 //! The queries that are needed only after the reader has acted. They are called through a table of function pointers in
 //! the link codec's chunk, which keeps their code out of the first download.
 
-use super::any_run::AnyRun;
+use super::session::Session;
 use crate::board::{Band, Partition};
 use crate::scene::{Scene, Span};
 use crate::session::api::history::Operation;
@@ -21,42 +21,42 @@ type Window = (Micros, Micros);
 
 /// See the methods of these names in [`crate::session::Session`].
 pub(super) struct Queries {
-    pub handler: fn(&AnyRun, Lang) -> Option<HandlerView>,
-    pub space_time: fn(&AnyRun, Micros, Micros, usize) -> SpaceTime,
-    pub branch_space_time: fn(&AnyRun, usize, Micros, Micros, usize) -> SpaceTime,
-    pub history: fn(&AnyRun, usize, Lang) -> Vec<Operation>,
-    pub faults: fn(&AnyRun, Micros, usize, Lang) -> Vec<FaultSpan>,
-    pub spans: fn(&AnyRun, Window, usize, Lang) -> Vec<Span>,
-    pub adopt: fn(&mut AnyRun, &str) -> Result<bool, LinkError>,
-    pub partition: fn(&AnyRun, &mut Scene, &[NodeId], Lang) -> Option<Partition>,
-    pub fault_bands: fn(&AnyRun, &[NodeId], Lang) -> Vec<Band>,
-    pub count_periodic_answers: fn(&AnyRun, &[Passage], &mut [bool]),
+    pub handler: fn(&Session, Lang) -> Option<HandlerView>,
+    pub space_time: fn(&Session, Micros, Micros, usize) -> SpaceTime,
+    pub branch_space_time: fn(&Session, usize, Micros, Micros, usize) -> SpaceTime,
+    pub history: fn(&Session, usize, Lang) -> Vec<Operation>,
+    pub faults: fn(&Session, Micros, usize, Lang) -> Vec<FaultSpan>,
+    pub spans: fn(&Session, Window, usize, Lang) -> Vec<Span>,
+    pub adopt: fn(&mut Session, &str) -> Result<bool, LinkError>,
+    pub partition: fn(&Session, &mut Scene, &[NodeId], Lang) -> Option<Partition>,
+    pub fault_bands: fn(&Session, &[NodeId], Lang) -> Vec<Band>,
+    pub count_periodic_answers: fn(&Session, &[Passage], &mut [bool]),
     pub route: Route,
-    pub views: fn(&AnyRun, Lang) -> Vec<NodeView>,
-    pub why: fn(&AnyRun, RecordId, Lang) -> Vec<EventRow>,
-    pub tally: fn(&AnyRun, &mut Tally),
-    pub print_trace: fn(&AnyRun, &mut dyn fmt::Write, Lang) -> fmt::Result,
+    pub views: fn(&Session, Lang) -> Vec<NodeView>,
+    pub why: fn(&Session, RecordId, Lang) -> Vec<EventRow>,
+    pub tally: fn(&Session, &mut Tally),
+    pub print_trace: fn(&Session, &mut dyn fmt::Write, Lang) -> fmt::Result,
 }
 
 pub(super) const QUERIES: Queries = Queries {
-    handler: AnyRun::handler_now,
-    space_time: AnyRun::space_time_now,
-    branch_space_time: AnyRun::branch_space_time_now,
-    history: AnyRun::history_now,
-    faults: AnyRun::faults_now,
-    spans: AnyRun::spans_now,
-    adopt: AnyRun::adopt_link,
-    partition: AnyRun::partition,
-    fault_bands: AnyRun::fault_bands,
-    count_periodic_answers: AnyRun::count_periodic_answers,
+    handler: Session::handler_now,
+    space_time: Session::space_time_now,
+    branch_space_time: Session::branch_space_time_now,
+    history: Session::history_now,
+    faults: Session::faults_now,
+    spans: Session::spans_now,
+    adopt: Session::adopt_link,
+    partition: Session::partition,
+    fault_bands: Session::fault_bands,
+    count_periodic_answers: Session::count_periodic_answers,
     route: Paths::between,
-    views: AnyRun::views_now,
-    why: AnyRun::causes,
-    tally: AnyRun::tally_now,
-    print_trace: AnyRun::print_trace_now,
+    views: Session::views_now,
+    why: Session::causes,
+    tally: Session::tally_now,
+    print_trace: Session::print_trace_now,
 };
 
-impl AnyRun {
+impl Session {
     fn views_now(&self, lang: Lang) -> Vec<NodeView> {
         let world = &self.state.world;
         world

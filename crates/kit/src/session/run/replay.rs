@@ -1,7 +1,7 @@
 //! Opening a link a few steps at a time, so that a page stays responsive and its reader can stop.
 
-use super::any_run::AnyRun;
 use super::link::Shared;
+use super::session::Session;
 use crate::session::api::limits::{LinkError, STEPS_MAX};
 use crate::session::lesson::params::{ParamError, Params};
 use crate::session::world::state::State;
@@ -16,7 +16,7 @@ pub(super) struct Replay {
     shared_state: Option<State>,
 }
 
-impl AnyRun {
+impl Session {
     /// The run at the moment that its link shared.
     pub(super) fn replayed(mut self) -> Self {
         while self.replay_step() {}
@@ -24,7 +24,7 @@ impl AnyRun {
     }
 
     /// The run of a link before its first step. `begin` starts a run of the lesson.
-    pub(super) fn load(
+    pub(super) fn load_with(
         link: &str,
         lesson: &str,
         begin: fn(Params, u64) -> Result<Self, ParamError>,
@@ -47,13 +47,14 @@ impl AnyRun {
             Some(Replay { shared: (shared.step, shared.now), end: (steps, shared.known_until), shared_state: None });
     }
 
-    /// See [`crate::session::Session::replay`].
-    pub(super) fn replay_with_digest(&mut self) -> Option<u32> {
+    /// Takes one step of a link that was only loaded, and gives the progress in percent. `None` once the run is at the
+    /// shared moment; nothing else may move it until then.
+    pub fn replay(&mut self) -> Option<u32> {
         self.replay_step();
         let replay = self.replay.as_ref()?;
         // The page shows the digest at once, and that of a long run takes a while.
         if replay.shared_state.is_none() {
-            self.digest_now();
+            self.digest();
         }
         Some(self.state.at.steps * 100 / replay.end.0.max(1))
     }
@@ -68,7 +69,7 @@ impl AnyRun {
         if steps == shared_step {
             replay.shared_state = Some(self.state.clone());
         }
-        if steps < end_step && self.step_once() {
+        if steps < end_step && self.step() {
             return true;
         }
         self.wait_until(end_at);

@@ -1,6 +1,6 @@
 //! Caches the tracing spans of a run, for the waterfall diagram. Every record is read once, even after a rewind.
 
-use super::any_run::AnyRun;
+use super::session::Session;
 use crate::scene::{Span, SpanId};
 use crate::session::lesson::spans::id;
 use crate::session::lesson::spans::{Spans, StoredSpan};
@@ -21,7 +21,7 @@ impl SpanCache {
     }
 }
 
-impl AnyRun {
+impl Session {
     /// See [`crate::session::Session::spans`].
     pub(super) fn spans_now(&self, (from, until): (Micros, Micros), count_max: usize, lang: Lang) -> Vec<Span> {
         if !self.facts.has_spans {

@@ -4,8 +4,8 @@
 //! heartbeat; `count_periodic_answers` makes the exceptions. A `Passage` is one message's journey, from its sending to
 //! its end. `queries()` holds functions that are downloaded later; until then, the strip does without them.
 
-use super::any_run::AnyRun;
 use super::link::queries;
+use super::session::Session;
 use super::view_model::RECORDS_MAX;
 use crate::board::{Arrow, Band, BandKind, Ending, Lanes};
 use crate::scene::Stretch;
@@ -23,9 +23,9 @@ const EVENT_LABELS_MAX: usize = 40;
 /// A message's whole way, in parts per million.
 const WHOLE_WAY_PPM: u32 = 1_000_000;
 
-impl AnyRun {
-    /// See [`crate::session::Playable::lanes`].
-    pub(crate) fn history_lanes(&self, stretch: Stretch, actors: &[NodeId], count: usize, lang: Lang) -> Lanes {
+impl Session {
+    /// The history up to the present, in at most `count` lanes: the `actors` first, and idle nodes last.
+    pub fn lanes(&self, stretch: Stretch, actors: &[NodeId], count: usize, lang: Lang) -> Lanes {
         let (world, trace, record_count) = (&self.state.world, self.trace(), self.state.at.records);
         let first_record = if stretch.from == Micros::ZERO { 0 } else { trace.first_after(stretch.from - Micros(1)) };
         let first_record = first_record.max(record_count.saturating_sub(RECORDS_MAX));

@@ -3,11 +3,10 @@
 //! A `Passage` is one message's journey. A *subject* is what a card's sentence points at, and a `Trail` is a message
 //! whose path stays drawn for that sentence.
 
-use super::any_run::AnyRun;
 use super::link::queries;
+use super::session::Session;
 use crate::board::{Card, Ending, Partition, Plate, Side, Staging, Trail, sides};
 use crate::scene::{Fact, Form, Glance, Piece, Scene, SceneLink, SceneNode, Site, Subject, Vital, groups};
-use crate::session::api::session::Session;
 use crate::session::view::fault_labels::short;
 use crate::session::view::poor_links::poor_links;
 use crate::session::world::monitored::Passage;
@@ -22,7 +21,7 @@ const CAPSULES_MAX: usize = 64;
 /// The most trails of a card without pins.
 const UNPINNED_TRAILS_MAX: usize = 2;
 
-impl AnyRun {
+impl Session {
     /// The messages that ended from this record on, or are on their way, in the order of their sending.
     pub(super) fn passages(&self, first: u32) -> Vec<Passage> {
         let mut all: Vec<Passage> = Vec::new();
@@ -52,8 +51,8 @@ impl AnyRun {
         all
     }
 
-    /// See [`Session::staging`].
-    pub(super) fn stage(&self, linger: Micros, card: Option<Card>, lang: Lang) -> Staging {
+    /// The scene as the page draws it, with the subjects of a step of the story.
+    pub fn staging(&self, linger: Micros, card: Option<Card>, lang: Lang) -> Staging {
         let (world, mut scene) = (&self.state.world, self.scene(linger, lang));
         let servers: Vec<NodeId> = world.ids().filter(|id| world.is_server(*id)).collect();
         let partition = queries().and_then(|queries| (queries.partition)(self, &mut scene, &servers, lang));
@@ -117,9 +116,8 @@ impl AnyRun {
         records.take(RECORDS_MAX as usize).find(is_its_end)?.cause
     }
 
-    /// What the story's card with this index highlights, from the events since the previous card: its pins, and the
-    /// paths (trails) of the messages that they point at. A card without pins highlights the last step.
-    pub(in crate::session) fn card(&self, index: usize, lang: Lang) -> Card {
+    /// What a card of the story points at, so far.
+    pub fn card(&self, index: usize, lang: Lang) -> Card {
         let (at, trace) = (&self.state.at, self.trace());
         let previous_card = at.story.iter().take(index).flatten().next_back();
         let since = previous_card.map_or(0, |(step, _)| *step);
@@ -170,7 +168,8 @@ impl AnyRun {
         card
     }
 
-    pub(in crate::session) fn trail(&self, id: MessageId, lang: Lang) -> Option<Trail> {
+    /// The way of a message that is in flight or has ended recently.
+    pub fn trail(&self, id: MessageId, lang: Lang) -> Option<Trail> {
         let passages = self.passages(self.state.at.records.saturating_sub(RECORDS_MAX));
         let Passage { sent, from, to, ending, .. } = *passages.iter().find(|it| it.id == id && it.from != it.to)?;
         Some(Trail {

@@ -8,7 +8,7 @@
 //!
 //! A record's `blame` is the fault that made it happen, if any.
 
-use super::any_run::AnyRun;
+use super::session::Session;
 use crate::session::api::views::{EventKind, EventRow};
 use crate::session::world::trace::{AnyEvent, AnyRecord, Trace};
 use engine::i18n::Lang;
@@ -37,7 +37,7 @@ struct Loss {
     since: RecordId,
 }
 
-impl AnyRun {
+impl Session {
     /// The causes of a record in order, and last the record itself.
     pub(super) fn causes(&self, id: RecordId, lang: Lang) -> Vec<EventRow> {
         let trace = &*self.branch().trace;

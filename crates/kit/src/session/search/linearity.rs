@@ -2,8 +2,7 @@
 
 use crate::session::api::history::{Operation, Outcome};
 use crate::session::lesson::traits::Taught;
-use crate::session::run::any_run::AnyRun;
-use crate::session::run::typed::Run;
+use crate::session::run::session::Session;
 use engine::checks::linearizable::{Counterexample, Judged, Verdict};
 use engine::i18n::Lang;
 use engine::sim::Micros;
@@ -80,14 +79,14 @@ pub enum Unjudged {
 
 /// Checks the client history up to the moment at which a run was shared.
 pub fn linearity<L: Taught>(link: &str, limit: u64, lang: Lang) -> Result<Linearity, Unjudged> {
-    let run = Run::<L>::open(link).map_err(|_| Unjudged::Unread)?;
-    let run = &run.any;
+    let run = Session::open::<L>(link).map_err(|_| Unjudged::Unread)?;
+    let run = &run;
     let trace = run.branch().trace.typed::<L>();
     let judged = L::linearizable(&mut trace.0.range(0, run.state.at.records), limit);
     describe(run, &judged.ok_or(Unjudged::NoModel)?, lang)
 }
 
-fn describe(run: &AnyRun, judged: &Judged, lang: Lang) -> Result<Linearity, Unjudged> {
+fn describe(run: &Session, judged: &Judged, lang: Lang) -> Result<Linearity, Unjudged> {
     if judged.calls.is_empty() {
         // Client requests in this mode might not be reads and writes.
         let has_requests = !run.history_now(1, lang).is_empty();

@@ -9,9 +9,8 @@ use crate::session::api::limits::LinkError;
 use crate::session::lesson::declarations::LieChoice;
 use crate::session::lesson::params::{ParamError, Params};
 use crate::session::lesson::traits::Taught;
-use crate::session::run::any_run::AnyRun;
 use crate::session::run::link::Shared;
-use crate::session::run::typed::Run;
+use crate::session::run::session::Session;
 use crate::session::script::{Entry, Script};
 use engine::checks::Kind;
 use engine::explore::random::{Plan, Setting, plan};
@@ -62,14 +61,14 @@ impl Start {
 
     /// The moment at which a run was shared.
     pub fn of_link<L: Taught>(link: &str) -> Result<Self, LinkError> {
-        let run = Run::<L>::open(link)?;
-        let (world, watches) = run.watched();
-        let config = L::config(&run.any.params, run.any.seed);
+        let run = Session::open::<L>(link)?;
+        let (world, watches) = run.watched::<L>();
+        let config = L::config(&run.params, run.seed);
         let moment = Typed::<L>::new(world.clone(), watches.to_vec(), config);
-        Ok(Self::from_run(LessonSpec::of::<L>(), &run.any, Rc::new(moment)))
+        Ok(Self::from_run(LessonSpec::of::<L>(), &run, Rc::new(moment)))
     }
 
-    fn from_run(lesson: &'static LessonSpec, run: &AnyRun, moment: Rc<dyn Moment>) -> Self {
+    fn from_run(lesson: &'static LessonSpec, run: &Session, moment: Rc<dyn Moment>) -> Self {
         let Script(entries) = run.branch().script.before(moment.steps());
         let act = |Entry { step, at, input }| Act { step, at, input };
         Self {

@@ -41,7 +41,7 @@ pub use play::{PlayError, play};
 pub use print::{describe, print};
 pub use units::{is_too_fine, parse_span, print_span};
 
-use crate::session::api::session::Session;
+use crate::session::run::session::Session;
 use crate::session::script::{Entry, Script};
 use core::fmt;
 use engine::i18n::{Lang, Text};
@@ -156,7 +156,7 @@ pub trait Names {
 }
 
 /// The names of a run.
-pub struct NamesOf<'a>(pub &'a dyn Session);
+pub struct NamesOf<'a>(pub &'a Session);
 
 impl Names for NamesOf<'_> {
     fn nodes(&self) -> Vec<(NodeId, String)> {

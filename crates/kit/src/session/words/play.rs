@@ -3,9 +3,9 @@
 use super::parse::split_word;
 use super::units::print_rate;
 use super::{Act, NamesOf, ScriptText, TimedAct, describe, print_span};
-use crate::session::api::session::Session;
 use crate::session::api::views::Advance;
 use crate::session::describe::error_words;
+use crate::session::run::session::Session;
 use core::fmt;
 use engine::i18n::{Lang, Text, text};
 use engine::sim::{Clock, Input, InputError, Latency, Micros, NodeId, PERIOD_MIN, SPAN_MAX};
@@ -140,7 +140,7 @@ impl core::error::Error for PlayError {}
 ///
 /// # Errors
 /// At the first act that can not be done; the run then stands right before it.
-pub fn play(session: &mut dyn Session, script: &ScriptText) -> Result<(), PlayError> {
+pub fn play(session: &mut Session, script: &ScriptText) -> Result<(), PlayError> {
     session.set_questions(false);
     for timed in &script.acts {
         go_to(session, timed)?;
@@ -158,14 +158,14 @@ pub fn play(session: &mut dyn Session, script: &ScriptText) -> Result<(), PlayEr
     }
 }
 
-fn run_to(session: &mut dyn Session, at: Micros, line: u32) -> Result<(), PlayError> {
+fn run_to(session: &mut Session, at: Micros, line: u32) -> Result<(), PlayError> {
     match session.advance(at, u32::MAX) {
         Advance::Limit => Err(PlayError::Limit { line }),
         _ => Ok(()),
     }
 }
 
-fn go_to(session: &mut dyn Session, timed: &TimedAct) -> Result<(), PlayError> {
+fn go_to(session: &mut Session, timed: &TimedAct) -> Result<(), PlayError> {
     let TimedAct { line, at, .. } = *timed;
     let Some(step) = timed.step else {
         return run_to(session, at, line);
@@ -186,7 +186,7 @@ fn go_to(session: &mut dyn Session, timed: &TimedAct) -> Result<(), PlayError> {
     here.then_some(()).ok_or(PlayError::OtherStep { line, step })
 }
 
-fn resolve(session: &dyn Session, timed: &TimedAct) -> Result<Input, PlayError> {
+fn resolve(session: &Session, timed: &TimedAct) -> Result<Input, PlayError> {
     let (id, name): (NodeId, &str) = match &timed.act {
         Act::Input(input) => return Ok(input.clone()),
         Act::Fire(id, name) => (*id, name),

@@ -34,7 +34,7 @@ impl Arbitrary for Draw {
 }
 
 /// The input for `draw` in the run's current state. If it has no target, such as a message in flight, it is `FALLBACK`.
-pub fn resolve(draw: &Draw, session: &dyn Session) -> Input {
+pub fn resolve(draw: &Draw, session: &Session) -> Input {
     let nodes = session.nodes();
     let node = nodes[draw.one.index(nodes.len())].0;
     let other = nodes[draw.other.index(nodes.len())].0;
@@ -83,7 +83,7 @@ fn schedule(draw: &Draw, input: Input) -> Schedule {
     Schedule { every: span, times: 2, input, undo_after: Some(Micros(span.0 / 2)) }
 }
 
-fn lie(draw: &Draw, node: NodeId, session: &dyn Session) -> Input {
+fn lie(draw: &Draw, node: NodeId, session: &Session) -> Input {
     let lies = session.lies(node);
     if lies.is_empty() {
         return FALLBACK;
@@ -92,7 +92,7 @@ fn lie(draw: &Draw, node: NodeId, session: &dyn Session) -> Input {
     Input::node(node, NodeFault::Lie(lie))
 }
 
-fn timer(draw: &Draw, node: NodeId, session: &dyn Session) -> Input {
+fn timer(draw: &Draw, node: NodeId, session: &Session) -> Input {
     let timers = session.timers(node, Lang::En);
     if timers.is_empty() {
         return FALLBACK;
@@ -101,7 +101,7 @@ fn timer(draw: &Draw, node: NodeId, session: &dyn Session) -> Input {
     Input::FireTimer(node, timer.clone())
 }
 
-fn message(draw: &Draw, session: &dyn Session) -> Input {
+fn message(draw: &Draw, session: &Session) -> Input {
     let flying = session.scene(Micros::ZERO, Lang::En).messages;
     if flying.is_empty() {
         return FALLBACK;
@@ -118,7 +118,7 @@ fn message(draw: &Draw, session: &dyn Session) -> Input {
     Input::Message(id, fault)
 }
 
-fn request(draw: &Draw, session: &dyn Session) -> Input {
+fn request(draw: &Draw, session: &Session) -> Input {
     let requests = session.requests();
     if requests.is_empty() {
         return FALLBACK;

@@ -39,21 +39,21 @@ fn for_all<S: Strategy>(strategy: S, test: impl Fn(S::Value) -> Result<(), TestC
     }
 }
 
-fn open(entry: &Entry, params: &Params, seed: u64) -> Box<dyn Session> {
+fn open(entry: &Entry, params: &Params, seed: u64) -> Box<Session> {
     let mut session = (entry.open)(params.clone(), seed).expect("these parameters are offered");
     session.set_questions(false);
     session
 }
 
 /// Advances the run by `span`.
-fn advance_by(session: &mut dyn Session, span: Micros) {
+fn advance_by(session: &mut Session, span: Micros) {
     let until = session.status().now + span;
     assert_eq!(session.advance(until, STEPS_MAX), Advance::Reached);
 }
 
 /// A run that was played without rewinding, and the snapshots taken on the way.
 struct Straight {
-    session: Box<dyn Session>,
+    session: Box<Session>,
     /// Before each act, and at the end.
     snapshots: Vec<Seen>,
 }
@@ -62,21 +62,21 @@ fn straight(entry: &Entry, params: &Params, seed: u64, acts: &[(Micros, Micros, 
     let mut session = open(entry, params, seed);
     let mut snapshots = Vec::new();
     for (before_snapshot, before_act, draw) in acts {
-        advance_by(&mut *session, *before_snapshot);
-        snapshots.push(Seen::of(&*session));
-        advance_by(&mut *session, *before_act);
-        let input = resolve(draw, &*session);
+        advance_by(&mut session, *before_snapshot);
+        snapshots.push(Seen::of(&session));
+        advance_by(&mut session, *before_act);
+        let input = resolve(draw, &session);
         if session.check(&input).is_ok() {
             session.inject(input).expect("it was checked");
         }
     }
-    advance_by(&mut *session, Micros::from_ms(300));
-    snapshots.push(Seen::of(&*session));
+    advance_by(&mut session, Micros::from_ms(300));
+    snapshots.push(Seen::of(&session));
     Straight { session, snapshots }
 }
 
 /// A new run in which the same is done at the same times.
-fn replay_script(entry: &Entry, params: &Params, seed: u64, script: &Script) -> Box<dyn Session> {
+fn replay_script(entry: &Entry, params: &Params, seed: u64, script: &Script) -> Box<Session> {
     let mut session = open(entry, params, seed);
     for act in &script.0 {
         assert_eq!(session.advance(act.at, STEPS_MAX), Advance::Reached);
@@ -86,7 +86,7 @@ fn replay_script(entry: &Entry, params: &Params, seed: u64, script: &Script) -> 
 }
 
 /// Seeks to a snapshot's time, and describes any difference from the snapshot.
-fn diff_after_seek(session: &mut dyn Session, snapshot: &Seen) -> Option<String> {
+fn diff_after_seek(session: &mut Session, snapshot: &Seen) -> Option<String> {
     session.seek_time(snapshot.now());
     difference(snapshot, &Seen::of(session))
 }
@@ -105,11 +105,11 @@ pub fn a_moment_that_is_sought_is_the_one_that_was(entry: &Tested) {
             let Straight { mut session, snapshots } = straight(entry, &params, seed, &acts);
             for pick in &order {
                 let snapshot = &snapshots[pick.index(snapshots.len())];
-                ensure_same(diff_after_seek(&mut *session, snapshot), "sought", entry)?;
+                ensure_same(diff_after_seek(&mut session, snapshot), "sought", entry)?;
             }
             // A seek that starts from the present state instead of a checkpoint.
             for snapshot in &snapshots {
-                ensure_same(diff_after_seek(&mut *session, snapshot), "sought in order", entry)?;
+                ensure_same(diff_after_seek(&mut session, snapshot), "sought in order", entry)?;
             }
         }
         Ok(())
@@ -124,9 +124,9 @@ pub fn a_link_is_the_run_that_was_shared(entry: &Tested) {
             session.seek_time(shared_at.now());
             let link = session.link().expect("a short run fits a link");
             let mut reopened = (entry.open_link)(&link).expect("a link that was just made opens");
-            ensure_same(difference(shared_at, &Seen::of(&*reopened)), "opened", entry)?;
+            ensure_same(difference(shared_at, &Seen::of(&reopened)), "opened", entry)?;
             for snapshot in &snapshots {
-                ensure_same(diff_after_seek(&mut *reopened, snapshot), "sought in a link", entry)?;
+                ensure_same(diff_after_seek(&mut reopened, snapshot), "sought in a link", entry)?;
             }
         }
         Ok(())
@@ -139,25 +139,25 @@ pub fn a_branch_is_a_run_of_its_own_and_leaves_the_other_alone(entry: &Tested) {
         for params in entry.algorithms() {
             let Straight { mut session, snapshots } = straight(entry, &params, seed, &acts);
             session.seek_time(snapshots[pick.index(snapshots.len())].now());
-            let input = resolve(&other, &*session);
+            let input = resolve(&other, &session);
             // An act creates a branch only if the run was rewound.
             if !session.status().in_past || session.check(&input).is_err() {
                 continue;
             }
             session.inject(input).expect("it was checked");
             has_branched = true;
-            advance_by(&mut *session, Micros::from_ms(200));
-            let branch = Seen::of(&*session);
+            advance_by(&mut session, Micros::from_ms(200));
+            let branch = Seen::of(&session);
             let mut again = replay_script(entry, &params, seed, &session.script());
             let left = branch.now() - again.status().now;
-            advance_by(&mut *again, left);
-            ensure_same(difference(&branch, &Seen::of(&*again)), "a branch anew", entry)?;
+            advance_by(&mut again, left);
+            ensure_same(difference(&branch, &Seen::of(&again)), "a branch anew", entry)?;
             prop_assert!(session.switch_branch(0));
             for snapshot in &snapshots {
-                ensure_same(diff_after_seek(&mut *session, snapshot), "beside a branch", entry)?;
+                ensure_same(diff_after_seek(&mut session, snapshot), "beside a branch", entry)?;
             }
             prop_assert!(session.switch_branch(1));
-            ensure_same(diff_after_seek(&mut *session, &branch), "a branch returned to", entry)?;
+            ensure_same(diff_after_seek(&mut session, &branch), "a branch returned to", entry)?;
         }
         // A case without a branch does not count, and another is drawn.
         prop_assume!(has_branched);
@@ -169,20 +169,20 @@ pub fn a_branch_is_a_run_of_its_own_and_leaves_the_other_alone(entry: &Tested) {
 fn crash(entry: &Entry, params: &Params) -> (Seen, Script) {
     let mut session = open(entry, params, 5);
     for (wait_ms, fault) in [(200, NodeFault::Crash), (80, NodeFault::Restart)] {
-        advance_by(&mut *session, Micros::from_ms(wait_ms));
+        advance_by(&mut session, Micros::from_ms(wait_ms));
         let input = Input::node(NodeId(0), fault);
         session.inject(input).expect("it can crash and restart");
     }
-    advance_by(&mut *session, Micros::from_ms(500));
-    (Seen::of(&*session), session.script())
+    advance_by(&mut session, Micros::from_ms(500));
+    (Seen::of(&session), session.script())
 }
 
 /// Replays `script` up to a snapshot's time, and describes any difference from the snapshot.
 fn diff_after_replay(entry: &Entry, params: &Params, snapshot: &Seen, script: &Script) -> Option<String> {
     let mut session = replay_script(entry, params, 5, script);
     let left = snapshot.now() - session.status().now;
-    advance_by(&mut *session, left);
-    difference(snapshot, &Seen::of(&*session))
+    advance_by(&mut session, left);
+    difference(snapshot, &Seen::of(&session))
 }
 
 pub fn a_replay_with_an_act_moved_left_out_or_changed_is_told_apart(entry: &Tested) {

@@ -26,7 +26,7 @@ pub struct Seen {
 
 impl Seen {
     /// Takes a snapshot of the run's current state.
-    pub fn of(session: &dyn Session) -> Self {
+    pub fn of(session: &Session) -> Self {
         let mut trace = String::new();
         let printed = session.print_trace(&mut trace, Lang::En);
         printed.expect("a string takes what is printed");
@@ -91,7 +91,7 @@ pub fn a_difference_in_any_part_is_named(entry: &kit::entry::Entry) {
     let mut session = (entry.open)(params, 1).expect("defaults hold");
     session.set_questions(false);
     session.advance(Micros::from_ms(500), u32::MAX);
-    let seen = Seen::of(&*session);
+    let seen = Seen::of(&session);
     assert_eq!(difference(&seen, &seen.clone()), None);
     type Change = fn(&mut Seen);
     let changes: [(&str, Change); 8] = [

@@ -11,7 +11,7 @@ use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::terms::{LOG, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
-use kit::session::{Playable, RunReader};
+use kit::session::RunReader;
 
 pub const SERVERS: &str = "S1 S2 S3";
 /// S1 leads, and has sent its first heartbeats.
@@ -48,11 +48,11 @@ const VOTE: Line = Line::in_text(("in each term, vote for the first that asks", 
 
 /// Whether, at a step, a leader's log lacks a value that another server has committed. The task also counts a leader
 /// that only lacks an entry, although a client has sent it the same write again.
-fn lacks_other_write(run: &dyn Session, step: u32) -> bool {
-    let Some(mut then) = run.fork() else { return false };
+fn lacks_other_write(run: &Session, step: u32) -> bool {
+    let mut then = run.fork();
     then.seek(step);
     let log = |id| {
-        let facts = RunReader::of(&*then).map_or_else(Vec::new, |reader| reader.plate(id, Lang::En).1.facts);
+        let facts = RunReader::of(&then).plate(id, Lang::En).1.facts;
         let pieces = facts.into_iter().filter(|fact| fact.id == "log").flat_map(|fact| fact.value);
         Vec::from_iter(pieces.flat_map(|piece| if let Piece::Cells(cells, _) = piece { cells } else { Vec::new() }))
     };

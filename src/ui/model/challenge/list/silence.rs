@@ -16,8 +16,8 @@ use kit::session::RunReader;
 
 /// The task also counts a server that is suspected just after a restart, before its first heartbeat has come. Here the
 /// server that is trusted again must not have started since the monitor last heard it before.
-fn is_alarm_false(run: &dyn Session, solved_at_step: u32) -> bool {
-    let Some(reader) = RunReader::of(run) else { return false };
+fn is_alarm_false(run: &Session, solved_at_step: u32) -> bool {
+    let reader = RunReader::of(run);
     let mut records = reader.records().rev().skip_while(|record| record.step >= solved_at_step);
     let arrival = records.find_map(|record| match reader.content(record.id, Lang::En)? {
         Told::Delivered(server, ..) => Some((server, record.step)),

@@ -22,7 +22,6 @@ use crate::session::{EDITION, Params, Session};
 use crate::sim::{Input, Micros, NodeFault, NodeId, digest_hex};
 use crate::ui::model::route::challenge_hash;
 use kit::board::{Board, Layout, Showing};
-use kit::session::Playable;
 use std::fmt::Write;
 
 /// The press `on` gives up after so many events.
@@ -168,7 +167,7 @@ fn every_node_is_drawn_with_all_its_rows_on_a_phone() {
 }
 
 /// With `!` between the figures once they have parted.
-fn harm_line(system: System, run: &dyn Session) -> String {
+fn harm_line(system: System, run: &Session) -> String {
     let Harm { promise, fact, harmed } = Harm::of(system.round, run, Lang::En);
     let between = if harmed.is_empty() { "|".to_owned() } else { format!("!{}!", harmed.join(",")) };
     format!("[{} {} {between} {} {}]", promise.0, promise.1, fact.0, fact.1)
@@ -211,7 +210,7 @@ fn the_solutions_read_as_recorded() {
     for system in rounds() {
         let mut attempt = begin(system);
         writeln!(text, "{}", name(system)).unwrap();
-        let mut add = |what: &str, system: System, run: &dyn Session, sentences: Vec<String>| {
+        let mut add = |what: &str, system: System, run: &Session, sentences: Vec<String>| {
             let sentences = PlainNames::of(run, &system.round.picture, Lang::En).apply(&sentences.join(" "));
             writeln!(text, "{}", format!("  {what}: {} {sentences}", harm_line(system, run)).trim_end()).unwrap();
         };
@@ -221,7 +220,7 @@ fn the_solutions_read_as_recorded() {
             add(
                 &format!("on “{}”, {result}", replay.patch.name.0),
                 replay.system,
-                &*replay.run,
+                &replay.run,
                 replay.sentences(Lang::En),
             );
         }
@@ -305,7 +304,7 @@ fn a_link_is_refused_if_it_is_damaged_or_has_a_move_that_no_tool_offers() {
     let link = solved(first.unpatched()).run().link().unwrap();
     assert_eq!((refusal(&link), refusal(&link[..link.len() - 5])), (None, Some(Refusal::Damaged)));
     assert_eq!(refusal(&solved(second.unpatched()).run().link().unwrap()), Some(Refusal::OtherRun));
-    let mut run = begin(first.unpatched()).run().fork().unwrap();
+    let mut run = begin(first.unpatched()).run().fork();
     run.inject(Input::node(NodeId(0), NodeFault::Crash)).unwrap();
     assert_eq!(refusal(&run.link().unwrap()), Some(Refusal::OtherRun));
 }

@@ -65,7 +65,7 @@ pub(super) fn show(attempt: &Attempt) {
     assert!(!harm.has_parted() || harm.promise.1 != harm.fact.1, "{id}: {harm:?}");
 }
 
-pub(super) fn is_violated(run: &dyn Session) -> bool {
+pub(super) fn is_violated(run: &Session) -> bool {
     run.properties().iter().any(|it| matches!(it.verdict, Verdict::Violated(..)))
 }
 
@@ -76,14 +76,14 @@ pub(super) fn check_ending(attempt: &Attempt, acts: &[String], place: &str) -> b
     assert!(needed_acts(system).iter().all(|part| acts.iter().any(|act| act.contains(part))), "{place}: {acts:?}");
     for replay in system.challenge.patches.iter().map(|patch| replay(attempt, patch)) {
         let (is_broken, place) = (replay.broken_by.is_some(), format!("{place}, {}: {acts:?}", replay.patch.name.0));
-        assert_eq!(Harm::of(replay.system.round, &*replay.run, Lang::En).has_parted(), is_broken, "{place}");
+        assert_eq!(Harm::of(replay.system.round, &replay.run, Lang::En).has_parted(), is_broken, "{place}");
         match replay.patch.class {
             Class::Useless { .. } => assert!(is_broken, "{place}"),
             Class::Hole { round, .. } => {
                 assert!(replay.won_round.is_none_or(|won| won.move_count() >= round.best_moves), "{place}");
             }
             Class::Holds { .. } => {
-                assert!(!is_violated(&*replay.run) && (!is_broken || system.round.task == CAN_BREAK_FIX), "{place}");
+                assert!(!is_violated(&replay.run) && (!is_broken || system.round.task == CAN_BREAK_FIX), "{place}");
                 beats_fix = is_broken;
             }
         }

@@ -9,7 +9,6 @@ use crate::ui::model::partition::Options;
 use crate::ui::model::player::RunPlayer;
 use crate::ui::model::player::overlays::TrayChoice;
 use crate::ui::model::thing::Thing;
-use kit::session::Playable;
 
 /// Raft at its start, paused, in a run that is the learner's.
 const OWN_RAFT: &str = "#/lesson/raft?task=two-terms";

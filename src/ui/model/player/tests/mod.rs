@@ -45,7 +45,7 @@ fn platform() -> Platform {
     }
 }
 
-fn stored_run(lesson: &Opening, name: &str) -> Box<dyn Session> {
+fn stored_run(lesson: &Opening, name: &str) -> Box<Session> {
     let runs = std::fs::read_to_string(format!("lessons/{}/recorded/runs.txt", lesson.about.id)).unwrap();
     let link = runs.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')).expect(name);
     let mut run = (lesson.open_link)(link).unwrap();

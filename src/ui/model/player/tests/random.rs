@@ -15,7 +15,6 @@ use crate::ui::model::player::clock::Resume;
 use crate::ui::model::player::overlays::TrayChoice;
 use crate::ui::model::player::{RunPlayer, cards};
 use kit::board::Ending;
-use kit::session::Playable;
 use proptest::prelude::*;
 use proptest::test_runner::{RngSeed, TestRunner};
 use std::collections::BTreeSet;
@@ -92,7 +91,7 @@ impl Before {
         let is_armed =
             |fault: &ArmedFault| player.run_id() == self.run_id && player.sandbox.armed_fault() == Some(*fault);
         let Some(ArmedFault { from, to, is_one_way: false, .. }) = self.armed.filter(is_armed) else { return };
-        let mut run = player.run.borrow().fork().unwrap();
+        let mut run = Box::new(player.run.borrow().fork());
         let mut in_flight = |step: u32| {
             run.seek(step);
             let ids = run.scene(Micros::ZERO, Lang::En).messages.into_iter();

@@ -60,14 +60,14 @@ impl Tracing {
     }
 
     /// Follows a run that is not shown yet. False if that takes too long.
-    pub fn follow_briefly(&mut self, run: &dyn Session) -> bool {
+    pub fn follow_briefly(&mut self, run: &Session) -> bool {
         self.trace.0.borrow_mut().follow_for(run, BRIEF_STEPS);
         self.follow(run, first_broken(&run.properties()).is_some(), Slice::of(BRIEF_MS));
         !self.is_behind
     }
 
     /// Follows a run for one slice of time.
-    pub fn follow(&mut self, run: &dyn Session, is_broken: bool, slice: Slice) {
+    pub fn follow(&mut self, run: &Session, is_broken: bool, slice: Slice) {
         let mut trace = self.trace.0.borrow_mut();
         loop {
             self.is_behind = !trace.follow_for(run, STRIDE);

@@ -66,7 +66,7 @@ impl Parts<'_> {
         let mut rows: Vec<(NodeId, Vec<Item>)> = Vec::new();
         for choice in run.requests() {
             let node = choice.node;
-            let item = ItemBuilder { session: &**run, pick: Pick::Node(node), lang: context.lang }.request(choice);
+            let item = ItemBuilder { session: &run, pick: Pick::Node(node), lang: context.lang }.request(choice);
             // Clear the refusal, since a refused item would get no button.
             add_to_group(&mut rows, node, Item { refused: None, ..item });
         }
@@ -148,7 +148,7 @@ impl Parts<'_> {
         let own = staging.scene.links.iter().filter(|link| link.a == id || link.b == id);
         let acts = own.flat_map(|link| {
             let (pick, other) = (Pick::Link(link.a, link.b), if link.a == id { link.b } else { link.a });
-            let builder = ItemBuilder { session: &**run, pick, lang: context.lang };
+            let builder = ItemBuilder { session: &run, pick, lang: context.lang };
             let [mut both, from_a, from_b] = of_link(&builder, link, (&context.name(link.a), &context.name(link.b)));
             both.label += &format!(" {}⇄{}", context.name(id), context.name(other));
             [both, if link.a == id { from_a } else { from_b }].map(|act| (Some(pick), act))

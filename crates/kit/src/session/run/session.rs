@@ -25,6 +25,7 @@ use engine::i18n::Lang;
 use engine::sim::{Input, InputError, LinkSettings, Micros, NodeId};
 use litemap::LiteMap;
 use std::cell::RefCell;
+use std::rc::Rc;
 use xxhash_rust::xxh64::Xxh64;
 
 /// The most branches that a run keeps.
@@ -46,7 +47,7 @@ pub(crate) struct Branch {
     pub(super) checkpoints: Checkpoints<State>,
 }
 
-/// The lesson's constants for a run with these parameters, copied here so that `AnyRun` need not be generic.
+/// The lesson's constants for a run with these parameters, copied here so that `Session` need not be generic.
 #[derive(Clone)]
 pub(super) struct LessonInfo {
     pub about: &'static About,
@@ -76,10 +77,17 @@ pub(super) struct LessonInfo {
     pub observed: &'static [&'static str],
     /// The tasks, none of them solved.
     pub tasks: Vec<TaskView>,
+    /// What its links carry after the run, and the acts that it refuses: see [`super::typed::Supplied`].
+    pub appendix: Rc<[u8]>,
+    pub refuses: fn(&Input) -> Option<InputError>,
 }
 
-/// A run of any lesson.
-pub(crate) struct AnyRun {
+/// A run of some lesson, as the page and the command line see it. Everything about the protocol is behind it.
+///
+/// A run remembers the steps that it has computed, which are called *known*. The *present moment* is the position that
+/// is shown, and may be earlier. An input in the past starts a new *branch*. A *question* asks the learner to predict
+/// what happens next.
+pub struct Session {
     pub(super) facts: LessonInfo,
     pub(crate) params: Params,
     pub(crate) seed: u64,
@@ -117,9 +125,9 @@ const DIGEST_STRIDE: u32 = 8_192;
 const NO_BRANCH: usize = usize::MAX;
 const STALE_RECORDS: u32 = u32::MAX;
 
-impl AnyRun {
+impl Session {
     /// A run in which nothing has happened yet.
-    pub(super) fn new(facts: LessonInfo, params: Params, seed: u64, state: State, trace: Box<dyn Trace>) -> Self {
+    pub(super) fn assemble(facts: LessonInfo, params: Params, seed: u64, state: State, trace: Box<dyn Trace>) -> Self {
         let branch = Branch {
             name: String::new(),
             parent: None,
@@ -157,14 +165,9 @@ impl AnyRun {
         }
     }
 
-    #[inline(never)]
-    pub fn boxed(self) -> Box<dyn crate::session::api::session::Session> {
-        Box::new(self)
-    }
-
     /// The run once everything that happens at time zero has happened: its nodes have started.
     pub fn started(mut self) -> Self {
-        while self.next_at() == Some(Micros::ZERO) && self.step_once() {}
+        while self.next_at() == Some(Micros::ZERO) && self.step() {}
         self
     }
 
@@ -183,7 +186,8 @@ impl AnyRun {
         &*self.branch().trace
     }
 
-    pub(crate) fn pace(&self) -> Micros {
+    /// The time that the lesson's system takes to recover from a fault.
+    pub fn pace(&self) -> Micros {
         self.facts.pace
     }
 
@@ -223,8 +227,8 @@ impl AnyRun {
         branch.known_until = branch.known_until.max(self.now);
     }
 
-    /// Takes one step, and records it in the branch if it is new. False if there is none, or at the limit.
-    pub(crate) fn step_once(&mut self) -> bool {
+    /// Takes one step; false when there is none, or at the limit.
+    pub fn step(&mut self) -> bool {
         if self.state.is_at_limit() {
             return false;
         }
@@ -267,9 +271,8 @@ impl AnyRun {
         }
     }
 
-    /// The step count and the time after the next step that leaves a mark on the timeline, or after the last step if
-    /// the run ends first. `None` if neither comes within `steps_max`. The run itself does not move.
-    pub(super) fn look_for_interesting(&self, steps_max: u32) -> Option<(u32, Micros)> {
+    /// The step count and the time at which [`Session::next_interesting`] would stop.
+    pub fn interesting(&self, steps_max: u32) -> Option<(u32, Micros)> {
         let mut ahead = self.state.clone();
         for steps in 0..steps_max {
             let violations = ahead.at.violations;
@@ -291,7 +294,7 @@ impl AnyRun {
     pub(super) fn go_to(&mut self, steps: u32) {
         self.restore_before(steps);
         while self.state.at.steps < steps {
-            if !self.step_once() {
+            if !self.step() {
                 break;
             }
         }
@@ -310,9 +313,9 @@ impl AnyRun {
         }
     }
 
-    /// Does something at the present moment; in the past, on a new branch.
-    pub(super) fn do_input(&mut self, input: Input) -> Result<(), InputError> {
-        self.check_input(&input)?;
+    /// Does something to the world at the present moment. In the past it starts a branch.
+    pub fn inject(&mut self, input: Input) -> Result<(), InputError> {
+        self.check(&input)?;
         if self.in_past() {
             self.start_branch();
         }
@@ -321,11 +324,15 @@ impl AnyRun {
         branch.script.0.push(entry);
         // An idle run may have been played beyond now. After this input, that stretch is unknown again.
         branch.known_until = self.now;
-        self.step_once();
+        self.step();
         Ok(())
     }
 
-    pub(super) fn check_input(&self, input: &Input) -> Result<(), InputError> {
+    /// Whether an input could be injected now.
+    pub fn check(&self, input: &Input) -> Result<(), InputError> {
+        if let Some(error) = (self.facts.refuses)(input) {
+            return Err(error);
+        }
         self.state.world.check(input)?;
         if self.state.is_at_limit() {
             return Err(InputError::AtLimit);
@@ -399,8 +406,8 @@ impl AnyRun {
         Ok(true)
     }
 
-    /// Shows another branch at the present moment if both have it, else where they part.
-    pub(super) fn show_branch(&mut self, id: usize) -> bool {
+    /// Shows another branch, at the latest moment that both have, or its start.
+    pub fn switch_branch(&mut self, id: usize) -> bool {
         if id >= self.branches.len() {
             return false;
         }
@@ -430,8 +437,8 @@ impl AnyRun {
         }
     }
 
-    /// The digest of the records up to the present moment.
-    pub(super) fn digest_now(&self) -> u64 {
+    /// The digest of the trace up to the present moment.
+    pub fn digest(&self) -> u64 {
         let upto = self.state.at.records;
         let cache = &mut *self.digest_cache.borrow_mut();
         if cache.branch != self.current {

@@ -1,16 +1,14 @@
-//! Implements [`Session`] for `AnyRun`. Methods that go through `queries()` return little or nothing until the page has
-//! loaded that chunk.
+//! What a [`Session`] is asked. Methods that go through `queries()` return little or nothing until the page has loaded
+//! that chunk.
 
-use super::any_run::AnyRun;
 use super::link::{in_words, queries};
-use crate::board::{Card, Staging};
+use super::session::Session;
 use crate::scene::{Chart, Scene, Span, Stretch};
 use crate::session::api::history::Operation;
 use crate::session::api::limits::{LinkError, STEPS_MAX};
-use crate::session::api::session::Session;
 use crate::session::api::views::{
-    Advance, Ahead, Answer, BranchInfo, EventKind, EventRow, FaultSpan, HandlerView, PredictionView, PropertyView,
-    SpaceTime, Status, StoryView, Tally, TaskView, TimelineMark,
+    Advance, Answer, BranchInfo, EventKind, EventRow, FaultSpan, HandlerView, PredictionView, PropertyView, SpaceTime,
+    Status, StoryView, Tally, TaskView, TimelineMark,
 };
 use crate::session::lesson::declarations::{
     About, Backdrop, LieChoice, NodeView, RequestChoice, Role, ViewRow, Without,
@@ -21,16 +19,15 @@ use crate::session::script::Script;
 use crate::session::view::draw::Draw;
 use crate::session::view::paths::STRAIGHT;
 use crate::session::world::trace::{AnyEvent, AnyRecord};
-use core::any::Any;
 use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::internal::words::Speaker;
-use engine::sim::{Input, InputError, Lie, MessageId, Micros, NodeId, Payload, RecordId};
+use engine::sim::{Lie, MessageId, Micros, NodeId, Payload, RecordId};
 
 const BRANCH_NAME_CHARS_MAX: usize = 40;
 
 /// Gives the engine the lesson's names for nodes, timers and so on, to describe records with.
-struct Vocabulary<'a>(&'a AnyRun, Lang);
+struct Vocabulary<'a>(&'a Session, Lang);
 
 impl Speaker for Vocabulary<'_> {
     fn name(&self, id: NodeId) -> String {
@@ -55,7 +52,7 @@ impl Speaker for Vocabulary<'_> {
     }
 }
 
-impl AnyRun {
+impl Session {
     pub(super) fn draw(&self, lang: Lang) -> Draw<'_> {
         Draw {
             world: &*self.state.world,
@@ -101,7 +98,8 @@ impl AnyRun {
         }
     }
 
-    pub(crate) fn chart_in(&self, window: Option<Stretch>, lang: Lang) -> Option<Chart> {
+    /// The chart, with its lines on this stretch of time.
+    pub fn chart_in(&self, window: Option<Stretch>, lang: Lang) -> Option<Chart> {
         self.facts.sampled_every?;
         self.state.world.chart(&self.past(self.now, window), lang)
     }
@@ -130,32 +128,39 @@ impl AnyRun {
     }
 }
 
-impl Session for AnyRun {
-    fn about(&self) -> &'static About {
+impl Session {
+    /// The lesson.
+    pub fn about(&self) -> &'static About {
         self.facts.about
     }
 
-    fn param_specs(&self) -> &'static [Param] {
+    /// The parameters that the lesson has.
+    pub fn param_specs(&self) -> &'static [Param] {
         self.facts.specs
     }
 
-    fn params(&self) -> &Params {
+    /// The values of this run.
+    pub fn params(&self) -> &Params {
         &self.params
     }
 
-    fn seed(&self) -> u64 {
+    /// The seed of this run.
+    pub fn seed(&self) -> u64 {
         self.seed
     }
 
-    fn roles(&self) -> &'static [Role] {
+    /// The roles that faults can name.
+    pub fn roles(&self) -> &'static [Role] {
         self.facts.roles
     }
 
-    fn speed_milli(&self) -> u32 {
+    /// The speed of play that the lesson starts with, in thousandths of real time.
+    pub fn speed_milli(&self) -> u32 {
         self.facts.speed_milli
     }
 
-    fn status(&self) -> Status {
+    /// The status of the run.
+    pub fn status(&self) -> Status {
         let (branch, step) = (self.branch(), self.state.at.steps);
         Status {
             step,
@@ -168,11 +173,8 @@ impl Session for AnyRun {
         }
     }
 
-    fn step(&mut self) -> bool {
-        self.step_once()
-    }
-
-    fn step_back(&mut self) -> bool {
+    /// Takes one step back; false at the start.
+    pub fn step_back(&mut self) -> bool {
         let steps = self.state.at.steps;
         if self.now > self.state.at.now {
             // Between two steps, back is to the step that was taken last.
@@ -185,15 +187,13 @@ impl Session for AnyRun {
         steps > 0
     }
 
-    fn seek(&mut self, step: u32) {
+    /// Goes to the moment right after `step` steps, known already or not.
+    pub fn seek(&mut self, step: u32) {
         self.go_to(step.min(STEPS_MAX));
     }
 
-    fn replay(&mut self) -> Option<u32> {
-        self.replay_with_digest()
-    }
-
-    fn seek_time(&mut self, at: Micros) {
+    /// Goes to a time that is known already.
+    pub fn seek_time(&mut self, at: Micros) {
         let at = at.min(self.branch().known_until);
         let first_later = self.branch().trace.first_after(at);
         let last = first_later.checked_sub(1).and_then(|id| self.branch().trace.head(RecordId(id)));
@@ -202,14 +202,15 @@ impl Session for AnyRun {
         self.set_now(at);
     }
 
-    fn advance(&mut self, until: Micros, steps_max: u32) -> Advance {
+    /// Runs on to a time, in at most `steps_max` steps, stopping before a question.
+    pub fn advance(&mut self, until: Micros, steps_max: u32) -> Advance {
         for _ in 0..steps_max {
             if self.next_at().is_none_or(|at| at > until) {
                 self.set_now(until.max(self.now));
                 return Advance::Reached;
             }
             let (reached, violations) = (self.state.at.story.len(), self.state.at.violations);
-            if !self.step_once() {
+            if !self.step() {
                 return Advance::Limit;
             }
             if self.violation_stops && self.state.at.violations > violations {
@@ -225,83 +226,74 @@ impl Session for AnyRun {
         Advance::Budget
     }
 
-    fn next_interesting(&mut self, steps_max: u32) -> bool {
-        let found = self.look_for_interesting(steps_max);
+    /// Runs on to the next event that leaves a mark on the timeline, at most `steps_max` steps.
+    pub fn next_interesting(&mut self, steps_max: u32) -> bool {
+        let found = self.interesting(steps_max);
         let steps = found.map_or(0, |(step, _)| step - self.state.at.steps);
-        (0..steps).fold(false, |_, _| self.step_once())
+        (0..steps).fold(false, |_, _| self.step())
     }
 
-    fn interesting(&self, steps_max: u32) -> Option<(u32, Micros)> {
-        self.look_for_interesting(steps_max)
-    }
-
-    fn inject(&mut self, input: Input) -> Result<(), InputError> {
-        self.do_input(input)
-    }
-
-    fn check(&self, input: &Input) -> Result<(), InputError> {
-        self.check_input(input)
-    }
-
-    fn requests(&self) -> Vec<RequestChoice> {
+    /// The requests that clients can be made to send now.
+    pub fn requests(&self) -> Vec<RequestChoice> {
         self.state.world.requests()
     }
 
-    fn lies(&self, node: NodeId) -> Vec<LieChoice> {
+    /// How a node can be made to lie now; empty where lying means nothing.
+    pub fn lies(&self, node: NodeId) -> Vec<LieChoice> {
         self.state.world.lies(node)
     }
 
-    fn timers(&self, node: NodeId, lang: Lang) -> Vec<(Micros, String, Payload)> {
+    /// The armed timers of a node: when each fires, its name in words, and the payload that
+    /// fires it now.
+    pub fn timers(&self, node: NodeId, lang: Lang) -> Vec<(Micros, String, Payload)> {
         self.state.world.timers(node, lang)
     }
 
-    fn nodes(&self) -> Vec<(NodeId, String, bool)> {
+    /// The nodes: number, name, and whether it is a server.
+    pub fn nodes(&self) -> Vec<(NodeId, String, bool)> {
         let world = &self.state.world;
         let row = |id| (id, world.name(id), world.is_server(id));
         world.ids().map(row).collect()
     }
 
-    fn scene(&self, linger: Micros, lang: Lang) -> Scene {
+    /// The current scene. Lost messages remain for `linger` of virtual time.
+    pub fn scene(&self, linger: Micros, lang: Lang) -> Scene {
         self.draw(lang).scene(self.backdrop(lang).marks, linger)
     }
 
-    fn staging(&self, linger: Micros, card: Option<Card>, lang: Lang) -> Staging {
-        self.stage(linger, card, lang)
-    }
-
-    fn as_any(&self) -> Option<&dyn Any> {
-        Some(self)
-    }
-
-    fn as_any_mut(&mut self) -> Option<&mut dyn Any> {
-        Some(self)
-    }
-
-    fn without(&self) -> &'static [Without] {
+    /// See [`crate::session::Teaching::WITHOUT`].
+    pub fn without(&self) -> &'static [Without] {
         self.facts.without
     }
 
-    fn outcome(&self, card: &str, lang: Lang) -> String {
+    /// See [`crate::session::Teaching::outcome`].
+    pub fn outcome(&self, card: &str, lang: Lang) -> String {
         self.state.world.outcome(card, lang)
     }
 
-    fn views(&self, lang: Lang) -> Vec<NodeView> {
+    /// The State tab: one view per node, followed by the lesson's extra views.
+    pub fn views(&self, lang: Lang) -> Vec<NodeView> {
         queries().map_or_else(Vec::new, |queries| (queries.views)(self, lang))
     }
 
-    fn chart(&self, lang: Lang) -> Option<Chart> {
+    /// The numbers under the stage; `None` where such a run has none.
+    pub fn chart(&self, lang: Lang) -> Option<Chart> {
         self.chart_in(None, lang)
     }
 
-    fn properties(&self) -> Vec<PropertyView> {
+    /// The properties and their current verdicts.
+    pub fn properties(&self) -> Vec<PropertyView> {
         (0..).map_while(|index| self.property(index)).collect()
     }
 
-    fn record_count(&self) -> u32 {
+    /// How many records there are up to the present moment.
+    pub fn record_count(&self) -> u32 {
         self.state.at.records
     }
 
-    fn events(
+    /// Up to `count` rows of the events table up to the present moment, latest first, beginning
+    /// before the record `before`; only of `node` and `kinds` where given.
+    pub fn events(
         &self,
         before: Option<RecordId>,
         count: usize,
@@ -322,47 +314,61 @@ impl Session for AnyRun {
         records.take(count).map(|record| self.row(&record, lang)).collect()
     }
 
-    fn history(&self, count: usize, lang: Lang) -> Vec<Operation> {
+    /// The last `count` client requests up to the present moment, in the order they were made, each with its outcome.
+    pub fn history(&self, count: usize, lang: Lang) -> Vec<Operation> {
         queries().map(|queries| (queries.history)(self, count, lang)).unwrap_or_default()
     }
 
-    fn faults(&self, since: Micros, count: usize, lang: Lang) -> Vec<FaultSpan> {
+    /// The faults up to the present moment that still last, and the last `count` of those that were over
+    /// no earlier than `since`; in the order in which they began.
+    pub fn faults(&self, since: Micros, count: usize, lang: Lang) -> Vec<FaultSpan> {
         queries().map(|queries| (queries.faults)(self, since, count, lang)).unwrap_or_default()
     }
 
-    fn handler(&self, lang: Lang) -> Option<HandlerView> {
+    /// The handler that ran in the last step; `None` when that step was an act on the world, which
+    /// runs none, or there was none yet.
+    pub fn handler(&self, lang: Lang) -> Option<HandlerView> {
         (queries()?.handler)(self, lang)
     }
 
-    fn why(&self, id: RecordId, lang: Lang) -> Vec<EventRow> {
+    /// Why an event happened: its chain of causes, in order, ending with the event itself.
+    pub fn why(&self, id: RecordId, lang: Lang) -> Vec<EventRow> {
         match queries() {
             Some(queries) => (queries.why)(self, id, lang),
             None => Vec::from_iter(self.trace().head(id).map(|record| self.row(&record, lang))),
         }
     }
 
-    fn space_time(&self, from: Micros, until: Micros, count_max: usize) -> SpaceTime {
+    /// A window of the space-time diagram, at most `count_max` messages of it.
+    pub fn space_time(&self, from: Micros, until: Micros, count_max: usize) -> SpaceTime {
         queries().map(|queries| (queries.space_time)(self, from, until, count_max)).unwrap_or_default()
     }
 
-    fn branch_space_time(&self, id: usize, from: Micros, until: Micros, count_max: usize) -> SpaceTime {
+    /// Like [`Session::space_time`], for any branch as far as it has been run. Messages that are still in flight at its
+    /// end are left out.
+    pub fn branch_space_time(&self, id: usize, from: Micros, until: Micros, count_max: usize) -> SpaceTime {
         queries().map(|queries| (queries.branch_space_time)(self, id, from, until, count_max)).unwrap_or_default()
     }
 
-    fn has_spans(&self) -> bool {
+    /// Whether the lesson has spans, that is, whether [`Session::spans`] ever returns any.
+    pub fn has_spans(&self) -> bool {
         self.facts.has_spans
     }
 
-    fn spans(&self, from: Micros, until: Micros, count_max: usize, lang: Lang) -> Vec<Span> {
+    /// The latest spans that overlap a time window, at most `count_max`, as of the present moment, together with
+    /// their parents. Ordered by start time.
+    pub fn spans(&self, from: Micros, until: Micros, count_max: usize, lang: Lang) -> Vec<Span> {
         queries().map(|queries| (queries.spans)(self, (from, until), count_max, lang)).unwrap_or_default()
     }
 
-    fn marks(&self) -> &[TimelineMark] {
+    /// The marks of this branch, in order.
+    pub fn marks(&self) -> &[TimelineMark] {
         &self.branch().landmarks.marks
     }
 
-    fn branches(&self) -> Vec<BranchInfo> {
-        let info = |(id, branch): (usize, &super::any_run::Branch)| BranchInfo {
+    /// The branches.
+    pub fn branches(&self) -> Vec<BranchInfo> {
+        let info = |(id, branch): (usize, &super::session::Branch)| BranchInfo {
             id,
             name: self.branch_name(id),
             parent: branch.parent,
@@ -373,20 +379,22 @@ impl Session for AnyRun {
         self.branches.iter().enumerate().map(info).collect()
     }
 
-    fn switch_branch(&mut self, id: usize) -> bool {
-        self.show_branch(id)
-    }
-
-    fn adopt(&mut self, link: &str) -> Result<bool, LinkError> {
+    /// Adopts a link's run as a branch, and shows it at the present moment if it includes that moment, or else where
+    /// the two diverge. Returns `Ok(false)` if the runs differ in more than their acts, or the branch limit has been
+    /// reached; it is then a separate run.
+    pub fn adopt(&mut self, link: &str) -> Result<bool, LinkError> {
         (queries().ok_or(LinkError::Refused)?.adopt)(self, link)
     }
-    fn name_branch(&mut self, id: usize, name: &str) {
+
+    /// Names a branch; an empty name gives it back the one it was made with.
+    pub fn name_branch(&mut self, id: usize, name: &str) {
         if let Some(branch) = self.branches.get_mut(id) {
             branch.name = name.trim().chars().take(BRANCH_NAME_CHARS_MAX).collect();
         }
     }
 
-    fn story(&self) -> Vec<StoryView> {
+    /// How far the story got.
+    pub fn story(&self) -> Vec<StoryView> {
         let (world, reached) = (&self.state.world, &self.state.at.story);
         let view = |index| {
             Some(StoryView {
@@ -399,14 +407,16 @@ impl Session for AnyRun {
         (0..).map_while(view).collect()
     }
 
-    fn prediction(&mut self) -> Option<PredictionView> {
+    /// The question at the present moment, if there is one.
+    pub fn prediction(&mut self) -> Option<PredictionView> {
         let index = self.question_here()?;
         let (id, options) = self.state.world.question(index);
         let answer = self.answers.get(&(index, self.state.at.steps)).copied();
         Some(PredictionView { id, options, answer })
     }
 
-    fn answer(&mut self, option: usize) -> Option<Answer> {
+    /// Answers the question at the present moment.
+    pub fn answer(&mut self, option: usize) -> Option<Answer> {
         let index = self.question_here()?;
         let right = self.state.world.decide(index, self.now);
         let answer = Answer { chosen: option, right };
@@ -414,55 +424,62 @@ impl Session for AnyRun {
         Some(answer)
     }
 
-    fn set_questions(&mut self, on: bool) {
+    /// Turns questions off, or on again; with questions off [`Session::advance`] does not stop for them.
+    pub fn set_questions(&mut self, on: bool) {
         self.questions = on;
     }
 
-    fn question_waits(&self) -> bool {
+    /// True when the last step brought up a question that was neither answered nor passed over.
+    pub fn question_waits(&self) -> bool {
         self.question_just_came()
     }
 
-    fn pass_question(&mut self) {
+    /// Skips the question at the present moment.
+    pub fn pass_question(&mut self) {
         if let Some(index) = self.question_here() {
             self.passed.push((index, self.state.at.steps));
         }
     }
 
-    fn questions_met(&self) -> Vec<(usize, u32)> {
+    /// The questions that were answered or skipped, each as its index and the step at which it came up.
+    pub fn questions_met(&self) -> Vec<(usize, u32)> {
         let answered = self.answers.keys().copied();
         answered.chain(self.passed.iter().copied()).collect()
     }
 
-    fn pass_questions(&mut self, met: Vec<(usize, u32)>) {
+    /// Skips the questions that [`Session::questions_met`] returned earlier for the same run.
+    pub fn pass_questions(&mut self, met: Vec<(usize, u32)>) {
         self.passed.extend(met);
     }
 
-    fn set_violation_stops(&mut self, on: bool) {
+    /// Makes [`Session::advance`] stop after a step in which a property breaks, or not.
+    pub fn set_violation_stops(&mut self, on: bool) {
         self.violation_stops = on;
     }
 
-    fn just_broken(&self) -> Option<PropertyView> {
+    /// The property that broke in the last step, when one did.
+    pub fn just_broken(&self) -> Option<PropertyView> {
         let is_new = |view: &PropertyView| matches!(&view.verdict, Verdict::Violated(mark, _) if mark.step == self.state.at.steps);
         (self.state.at.violations > 0).then(|| self.properties().into_iter().find(is_new))?
     }
 
-    fn set_story_stops(&mut self, on: bool) {
+    /// Makes [`Session::advance`] stop where the story comes to a step, or not.
+    pub fn set_story_stops(&mut self, on: bool) {
         self.story_stops = on;
     }
 
-    fn ahead(&self, done: Option<&Input>, steps_max: u32) -> Ahead {
-        self.look_ahead(done, steps_max)
-    }
-
-    fn shortest_way(&self) -> Option<Micros> {
+    /// The shortest travel time among the messages in flight, ignoring held and periodic ones.
+    pub fn shortest_way(&self) -> Option<Micros> {
         self.state.world.shortest_way()
     }
 
-    fn on_its_way(&self, message: MessageId) -> Option<u32> {
+    /// How far a message is on its way, in parts per million; `None` when it is not on its way.
+    pub fn on_its_way(&self, message: MessageId) -> Option<u32> {
         self.state.world.on_its_way(message, self.now)
     }
 
-    fn tasks(&self) -> Vec<TaskView> {
+    /// The tasks and whether this run solves them.
+    pub fn tasks(&self) -> Vec<TaskView> {
         let mut tasks = self.facts.tasks.clone();
         for (nth, task) in tasks.iter_mut().filter(|task| task.fits).enumerate() {
             if let Verdict::Witnessed(mark, _) = self.state.world.goal(nth).verdict {
@@ -472,51 +489,57 @@ impl Session for AnyRun {
         tasks
     }
 
-    fn tally(&self, tally: &mut Tally) {
+    /// Updates the tally with this run's costs and results since the last count.
+    pub fn tally(&self, tally: &mut Tally) {
         if let Some(queries) = queries() {
             (queries.tally)(self, tally);
         }
     }
 
-    fn digest(&self) -> u64 {
-        self.digest_now()
-    }
-
-    fn script(&self) -> Script {
+    /// The script of this branch up to the present moment.
+    pub fn script(&self) -> Script {
         self.branch().script.before(self.state.at.steps)
     }
 
-    fn link(&self) -> Result<String, LinkError> {
-        self.shared().encode()
+    /// This branch, at the present moment, as the text of a link (the value of `run=`).
+    pub fn link(&self) -> Result<String, LinkError> {
+        self.shared().encode_with(&self.facts.appendix)
     }
 
-    fn print_trace(&self, out: &mut dyn core::fmt::Write, lang: Lang) -> core::fmt::Result {
+    /// Prints the trace up to the present moment, one record a line, to `out`.
+    pub fn print_trace(&self, out: &mut dyn core::fmt::Write, lang: Lang) -> core::fmt::Result {
         (queries().ok_or(core::fmt::Error)?.print_trace)(self, out, lang)
     }
 
-    fn parse_request(&self, words: &str) -> Option<Payload> {
+    /// A request in the words of the command line, such as `put x 1`.
+    pub fn parse_request(&self, words: &str) -> Option<Payload> {
         self.state.world.parse_request(words)
     }
 
-    fn request_words(&self, request: &Payload) -> Option<String> {
+    /// The words that [`Session::parse_request`] reads as this request, when the lesson has some.
+    pub fn request_words(&self, request: &Payload) -> Option<String> {
         let words = self.state.world.print_request(request)?;
         (self.parse_request(&words).as_ref() == Some(request)).then_some(words)
     }
 
-    fn parse_lie(&self, words: &str) -> Option<Lie> {
+    /// Parses a lie from command-line text.
+    pub fn parse_lie(&self, words: &str) -> Option<Lie> {
         self.state.world.parse_lie(words)
     }
 
-    fn print_lie(&self, lie: Lie) -> Option<String> {
+    /// The words that [`Session::parse_lie`] reads as this lie, when it has some.
+    pub fn print_lie(&self, lie: Lie) -> Option<String> {
         self.state.world.print_lie(lie)
     }
 
-    fn accounts(&self) -> Option<(u16, i32)> {
+    /// See [`crate::session::Wording::accounts`].
+    pub fn accounts(&self) -> Option<(u16, i32)> {
         self.facts.accounts
     }
 
+    /// See [`crate::session::Wording::more_requests`].
     #[cfg(not(target_arch = "wasm32"))]
-    fn more_requests(&self) -> &'static [&'static str] {
+    pub fn more_requests(&self) -> &'static [&'static str] {
         self.facts.more_requests
     }
 }
