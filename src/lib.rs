@@ -22,7 +22,7 @@ pub mod lessons;
 pub mod protocols;
 mod questions;
 mod quizzes;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod strings;
 pub mod ui;
 

@@ -5,7 +5,7 @@ use pulldown_latex::{Parser, RenderConfig, Storage, push_mathml};
 
 /// The most characters that a formula within a line of text may show. A browser does not break it, and
 /// a line on a phone has room for some forty.
-pub const INLINE_MAX: usize = 32;
+pub(crate) const INLINE_MAX: usize = 32;
 
 /// The HTML of a formula, or an error message.
 pub fn html(latex: &str, display: bool) -> Result<String, String> {

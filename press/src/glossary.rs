@@ -49,7 +49,8 @@ pub struct Term {
 /// The stage elements a term can refer to: the nodes in the role of that name, all clients, all servers, the cells
 /// beside the nodes, the settled cells, the captions below the nodes' names, the dots beside them, their timer
 /// arcs, and the piles of their queues.
-pub const ON_STAGE: [&str; 9] = ["role", "clients", "servers", "cells", "settled", "badges", "dots", "arcs", "piles"];
+pub(crate) const ON_STAGE: [&str; 9] =
+    ["role", "clients", "servers", "cells", "settled", "badges", "dots", "arcs", "piles"];
 
 /// A line of the legend: a kind of message.
 #[derive(Clone, PartialEq, Eq, Debug)]

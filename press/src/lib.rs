@@ -16,7 +16,7 @@ pub mod looks;
 mod luck;
 pub mod marks;
 mod option_order;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod passages;
 pub mod prose;
 pub mod rust;
@@ -152,7 +152,6 @@ pub fn tile_pictures(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
 }
 
 /// A table of (lesson, content of its `runs.txt`), and the paths read.
-#[doc(hidden)]
 pub fn run_tables(lessons: &Path) -> Result<(String, Vec<PathBuf>), String> {
     table_of(lessons, "recorded/runs.txt", "it lists a lesson's stored runs")
 }
@@ -203,7 +202,7 @@ pub fn released_lists(folder: &Path) -> Result<Vec<PathBuf>, String> {
 }
 
 /// The name of the library that lessons are built on. A folder of this name among the lessons is skipped.
-pub const KIT: &str = "kit";
+pub(crate) const KIT: &str = "kit";
 
 /// The folders of lessons, in order, so that the output is the same on every machine.
 fn folders(parent: &Path) -> Result<Vec<PathBuf>, String> {

@@ -125,7 +125,7 @@ fn doc<'a>(line: &'a str, mark: &str) -> Option<&'a str> {
 }
 
 /// The lines of the comment that documents the whole file.
-pub fn file_doc(source: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn file_doc(source: &str) -> impl Iterator<Item = &str> {
     source.lines().take_while(|line| line.starts_with("//!")).filter_map(|line| doc(line, "//!"))
 }
 

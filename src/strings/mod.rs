@@ -50,7 +50,6 @@ macro_rules! tables {
     ($(#[$doc:meta])* $table:ident $($name:ident: $en:literal, $zh:literal;)*) => {
         $(#[$doc])*
         #[derive(Debug)]
-        #[non_exhaustive]
         pub struct $table {
             $(#[doc = $en] pub $name: &'static str,)*
         }

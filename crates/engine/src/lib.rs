@@ -54,7 +54,7 @@ mod check;
 pub mod checks;
 pub mod explore;
 pub mod i18n;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod internal;
 pub mod protocols;
 pub mod sim;

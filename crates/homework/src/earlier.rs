@@ -9,7 +9,6 @@ use crate::quiz::Quiz;
 use crate::syntax::is_name;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Earlier {
     /// A pass of one of these counts for the quiz that its lesson has now.
     pub quizzes: Vec<Quiz>,

@@ -16,10 +16,10 @@
 // The unit tests run natively only.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod briefs;
 pub mod course;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod earlier;
 pub mod file;
 pub mod gradebook;
@@ -29,7 +29,7 @@ pub mod intake;
 pub mod marks;
 mod progress;
 pub mod query;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod quiz;
 mod replay;
 pub mod scorm;

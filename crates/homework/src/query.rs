@@ -7,13 +7,11 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_perc
 const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
 
 /// Some learning platforms refuse a longer link.
-#[doc(hidden)]
 pub const PORTABLE_CHARS_MAX: usize = 2_000;
 /// A longer query is packed. The rest of a portable link is left for the site's address.
 const PLAIN_CHARS_MAX: usize = PORTABLE_CHARS_MAX - 200;
 
 /// The plain form of a query, which earlier releases read too, unless it is long and the packed one is shorter.
-#[doc(hidden)]
 pub fn plain_or_packed(plain: String, packed: impl FnOnce() -> String) -> String {
     (plain.len() > PLAIN_CHARS_MAX).then(packed).filter(|packed| packed.len() < plain.len()).unwrap_or(plain)
 }
@@ -37,7 +35,6 @@ pub fn value<'a>(query: &'a str, key: &str) -> Option<&'a str> {
 }
 
 /// A name or a number without the punctuation that a chat took into the link after it, as in `raft。` or `1).`
-#[doc(hidden)]
 pub fn unstuck(value: &str) -> &str {
     let is_stuck = |letter: char| !letter.is_ascii_alphanumeric() && !"-_.".contains(letter);
     let (name, stuck) = value.split_at(value.find(is_stuck).unwrap_or(value.len()));

@@ -17,7 +17,6 @@ const NOTE_MAX: usize = " @1234567:9999:9999:".len();
 
 /// Why no package can be made of these tasks, each written `lesson/task`: once all are solved, their names alone would
 /// not fit into what the LMS keeps. `static/scorm/progress.js` writes each lesson's name once.
-#[doc(hidden)]
 pub fn refusal(tasks: &[String], lang: Lang) -> Option<String> {
     let names = tasks.iter().filter_map(|task| task.split_once('/'));
     let lessons: BTreeSet<&str> = names.clone().map(|(lesson, _)| lesson).collect();

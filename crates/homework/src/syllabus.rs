@@ -34,7 +34,6 @@ type Find = fn(&str) -> Option<&'static Entry>;
 
 /// A course, with the choices that go beyond its lessons, tasks and variants.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Syllabus {
     /// Its lessons, tasks and variants.
     pub course: Course,
@@ -47,18 +46,14 @@ pub struct Syllabus {
     /// The IDs of its assignments, each of which is the task `workshop/ID`.
     pub assignments: Vec<String>,
     /// The teacher's own tasks for *Design a system*. They count only while the course has that lesson.
-    #[doc(hidden)]
     pub briefs: Vec<SetBrief>,
     /// The teacher's own stories, each packed as in its link. They earn no marks.
-    #[doc(hidden)]
     pub own_stories: Vec<String>,
     /// What the teacher tells students about handing in, as plain text.
     pub instructions: String,
     /// At most one quiz for each lesson. A quiz counts only while the course has its lesson.
-    #[doc(hidden)]
     pub quizzes: Vec<Quiz>,
     /// See [`Self::accepting`].
-    #[doc(hidden)]
     pub earlier: Earlier,
 }
 
@@ -116,13 +111,11 @@ impl Syllabus {
     }
 
     /// The quiz that it sets in one of its lessons.
-    #[doc(hidden)]
     pub fn quiz_of(&self, lesson: &str) -> Option<&Quiz> {
         self.quizzes.iter().find(|quiz| quiz.lesson == lesson)
     }
 
     /// Sets a lesson's quiz, replacing any earlier one. A missing lesson is added without tasks, variants or stories.
-    #[doc(hidden)]
     pub fn set_quiz(&mut self, quiz: Quiz) {
         if !self.has_lesson(&quiz.lesson) {
             self.course.lessons.push(Chosen {
@@ -137,7 +130,6 @@ impl Syllabus {
     }
 
     /// This edit of the course that was `sent`, in which the passes of that version and of those before it count.
-    #[doc(hidden)]
     pub fn accepting(mut self, sent: &Self) -> Self {
         let is_replaced = |quiz: &&Quiz| self.quiz_of(&quiz.lesson).is_some_and(|now| now != *quiz);
         let quizzes = sent.earlier.quizzes.iter().chain(&sent.quizzes).filter(is_replaced).cloned().collect();
@@ -147,14 +139,12 @@ impl Syllabus {
     }
 
     /// The task ids of a lesson's quiz: the present one, and then the earlier ones whose passes count for it.
-    #[doc(hidden)]
     pub fn quiz_tasks(&self, lesson: &str) -> Vec<String> {
         let Some(quiz) = self.quiz_of(lesson) else { return Vec::new() };
         [quiz].into_iter().chain(self.earlier.quizzes.iter().filter(|it| it.lesson == lesson)).map(Quiz::task).collect()
     }
 
     /// The instructions alone; `None` if they are damaged.
-    #[doc(hidden)]
     pub fn instructions_of(query: &str) -> Option<String> {
         let text = match value(query, "words") {
             Some(packed) => unpack(packed)?.into_iter().next(),
@@ -164,13 +154,11 @@ impl Syllabus {
     }
 
     /// The briefs that it sets in one of its lessons.
-    #[doc(hidden)]
     pub fn briefs_of(&self, lesson: &str) -> &[SetBrief] {
         if lesson == briefs::LESSON { &self.briefs } else { &[] }
     }
 
     /// Adds a brief, replacing any with the same task id. `None` if the address would be too long.
-    #[doc(hidden)]
     pub fn with_brief(mut self, brief: SetBrief) -> Option<Self> {
         if self.course.lessons.iter().all(|it| it.lesson != briefs::LESSON) {
             self.course.lessons.push(Chosen { tasks: Some(Vec::new()), ..Chosen::all(briefs::LESSON) });
@@ -182,7 +170,6 @@ impl Syllabus {
 
     /// Adds a teacher's story. An empty course also gets `lessons`, without their tasks. `None` if the address would be
     /// too long.
-    #[doc(hidden)]
     pub fn with_story(mut self, packed: String, lessons: &[&str]) -> Option<Self> {
         if self.is_empty() {
             self.course.lessons.extend(lessons.iter().map(|id| Chosen { tasks: Some(Vec::new()), ..Chosen::all(id) }));
@@ -217,7 +204,6 @@ impl Syllabus {
     }
 
     /// The query without `words=`, as release 0.1.5 wrote it.
-    #[doc(hidden)]
     pub fn plain_query(&self) -> String {
         let quizzes =
             Vec::from_iter(self.course.lessons.iter().filter_map(|it| self.quiz_of(&it.lesson)).map(Quiz::write));

@@ -9,7 +9,7 @@
 // The unit tests run natively only.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod board;
 pub mod chunk;
 pub mod entry;

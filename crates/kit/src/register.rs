@@ -91,7 +91,7 @@ pub fn client(note: ClientNote, name: impl Fn(&NodeId) -> String, lang: Lang) ->
 }
 
 /// Describes a client's refusal to queue another request.
-pub fn queue_full(lang: Lang) -> String {
+pub(crate) fn queue_full(lang: Lang) -> String {
     say!(lang, "too many requests are waiting", "排队的请求过多")
 }
 

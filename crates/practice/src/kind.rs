@@ -71,7 +71,6 @@ pub trait Kind: Serialize + Sized + 'static {
 
 /// What a question asks for.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Form {
     /// What a node does with a message, a timer or a restart.
     Do,
@@ -83,7 +82,6 @@ pub enum Form {
 
 /// A situation with a reason of its own, such as "longer log, older last term".
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Case {
     /// Its name in JSON.
     pub id: &'static str,
@@ -112,7 +110,6 @@ impl Case {
 
 /// The right options.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Answer {
     pub ids: Vec<String>,
@@ -147,7 +144,6 @@ impl Answer {
 
 /// A tempting rule that is wrong, as applied to one question.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct WrongRule {
     /// The rule in a few words, for a test's message.
     pub name: &'static str,
@@ -174,7 +170,6 @@ impl WrongRule {
 
 /// Why an answer is right.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Explanation {
     /// The id of one of [`Kind::CASES`].
     pub case: &'static str,

@@ -10,9 +10,7 @@ mod replay;
 mod step;
 
 pub use kind::{Answer, CANNOT_TELL, Case, Explanation, Form, Kind, NO, WrongRule, YES};
-#[doc(hidden)]
 pub use kind::{Given, KindInfo};
-#[doc(hidden)]
 pub use pool::Moment;
 pub use prompt::{Choice, Field, Prompt, RingMark, Value};
 #[doc(hidden)]
@@ -23,16 +21,14 @@ use kit::entry::Opening;
 use kit::session::{Params, Shared};
 
 /// A lesson's practice, without its types. [`kinds!`] defines it.
-#[non_exhaustive]
 pub struct Practice {
-    #[doc(hidden)]
+    /// The lesson whose runs they are steps of.
     pub lesson: &'static Opening,
-    #[doc(hidden)]
+    /// The kinds of question, the plainest first.
     pub kinds: &'static [KindInfo],
     /// The text of `recorded/practice.txt`.
-    #[doc(hidden)]
     pub pools: &'static str,
-    #[doc(hidden)]
+    /// Begins a run for [`Practice::replay`].
     pub start: Start,
 }
 

@@ -7,7 +7,6 @@ use kit::scene::Tint;
 
 /// All that a kind shows before the answer.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Prompt {
     /// The heading, which the page puts after "You are S3.": "S4 asks for your vote."
     pub situation: String,
@@ -33,7 +32,6 @@ pub struct Prompt {
 
 /// A value at its place on a ring.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct RingMark {
     /// In hundredths of a turn, clockwise from the top.
     pub position: u8,
@@ -45,7 +43,6 @@ pub struct RingMark {
 
 /// An option of a question.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Choice {
     /// The same in every language.
     pub id: String,
@@ -123,7 +120,6 @@ impl Prompt {
     }
 
     /// Puts the options in the order of the question with this number, so that a whole class sees the same order.
-    #[doc(hidden)]
     pub fn shuffled(mut self, number: u32) -> Self {
         let mut random = Random::stream(number.into(), 0);
         for last in (1..self.options.len()).rev().filter(|_| !self.is_ordered) {
@@ -135,7 +131,6 @@ impl Prompt {
 
 /// A labelled row of values.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Field {
     /// Its name for [`crate::Explanation::outline`], unique in its prompt.
     pub id: String,
@@ -167,7 +162,6 @@ impl Field {
 
 /// A value of a field.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Value {
     /// Empty for a gap in a table.
     pub words: String,

@@ -3,7 +3,6 @@
 use engine::sim::{Effects, Input, Micros, NodeId, Protocol, Record, What, World};
 
 /// What one node has when one of its handlers is about to run.
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct View<'a, P: Protocol> {
     /// The configuration, which every node knows.
@@ -78,7 +77,6 @@ impl<'a, P: Protocol> View<'a, P> {
 
 /// What came of a step. The answer to [`crate::Form::Do`] reads neither `world` nor `trace`: the other fields are also
 /// filled from each broken variant's handler, to find the wrong options that are real mistakes.
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Outcome<'a, P: Protocol> {
     /// The node.

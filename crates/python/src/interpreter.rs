@@ -33,7 +33,6 @@ type Page = Rc<[u8; PAGE_BYTES]>;
 
 /// What the prelude is asked to do: see `entry` there.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Op {
     /// Hands over a message.
     Message,
@@ -55,7 +54,6 @@ pub enum Op {
 
 /// The arguments of the prelude's `entry`.
 #[derive(Copy, Clone, Debug)]
-#[non_exhaustive]
 pub struct Call<'a> {
     /// What to do.
     pub op: Op,
@@ -78,7 +76,6 @@ impl<'a> Call<'a> {
 
 /// Why the sandbox ended a call.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Stop {
     /// Its fuel was spent.
     Fuel,
@@ -92,7 +89,6 @@ pub enum Stop {
 
 /// The result of a call.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Done {
     /// What it returned.
     pub text: String,

@@ -24,7 +24,7 @@ pub use suspended::suspending_line;
 use xxhash_rust::xxh64::xxh64;
 
 /// The hash (XXH64) of the module that `cargo xtask workshop` makes.
-pub const MODULE_HASH: u64 = 0xade3_d306_f6ca_3aa7;
+pub(crate) const MODULE_HASH: u64 = 0xade3_d306_f6ca_3aa7;
 
 const LOADER: &str = include_str!("loader.py");
 /// The modules that every program gets, in the order of loading.

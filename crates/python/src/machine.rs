@@ -36,7 +36,6 @@ pub(crate) enum Export {
 
 /// Why a call did not return.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Halt {
     /// The module trapped, as it would in every host.
     Trap,

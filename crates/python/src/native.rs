@@ -11,7 +11,6 @@ use wasmtime as host;
 
 /// Why the module cannot be used.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum ModuleError {
     /// It is not the module of this release. This is its hash.
     Other(u64),

@@ -7,7 +7,6 @@ use ruff_text_size::TextSize;
 
 /// The line of the first `async def` or `yield` in the top-level functions with these names. The source must have
 /// compiled. A function that is decorated or reassigned later is skipped, since a wrapper may drive it.
-#[doc(hidden)]
 pub fn suspending_line(source: &str, names: &[&str]) -> Option<u32> {
     (source.contains("async") || source.contains("yield")).then_some(())?;
     let parsed = parse_unchecked(source, ParseOptions::from(Mode::Module));

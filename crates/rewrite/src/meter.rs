@@ -43,7 +43,12 @@ struct Exits {
     unwind: InstrSeqId,
 }
 
-pub fn instrument(module: &mut Module, originals: &[FunctionId], control: &Control, replaced: &Replaced) -> Done<()> {
+pub(crate) fn instrument(
+    module: &mut Module,
+    originals: &[FunctionId],
+    control: &Control,
+    replaced: &Replaced,
+) -> Done<()> {
     // The constructor of dicts has no name in the module, but it is the second function that `proxy_c_init` calls.
     let new_dict = callees(module, module.exports.get_func("proxy_c_init")?)[1];
     let meter = Meter::new(module, originals, control, replaced);

@@ -5,7 +5,7 @@
 //! `HOOKS_AT`, and 96176, the slot of `int` for its methods.
 
 /// The functions that the added code calls: its name for each, the number, and MicroPython's name.
-pub const FUNCTIONS: [(&str, u32); 23] = [
+pub(crate) const FUNCTIONS: [(&str, u32); 23] = [
     ("allocate", 71),      // m_malloc0
     ("reallocate", 72),    // m_realloc
     ("qstr_hash", 101),    // qstr_hash
@@ -32,7 +32,7 @@ pub const FUNCTIONS: [(&str, u32); 23] = [
 ];
 
 /// The data that the added code uses. It writes `@name` for an address.
-pub const ADDRESSES: [(&str, usize); 22] = [
+pub(crate) const ADDRESSES: [(&str, usize); 22] = [
     ("dict_type", 94_160),
     ("key_error_type", 95_196),
     ("os_error_type", 95_304),
@@ -62,8 +62,8 @@ pub const ADDRESSES: [(&str, usize); 22] = [
 ];
 
 /// The added code takes this memory for its own, and needs it to be zero. It held the JavaScript of the imports.
-pub const FREE_AT: usize = 182_032;
-pub const FREE_BYTES: usize = 6_000;
+pub(crate) const FREE_AT: usize = 182_032;
+pub(crate) const FREE_BYTES: usize = 6_000;
 
 /// Where the C stack begins.
-pub const STACK_TOP: i32 = 65_536;
+pub(crate) const STACK_TOP: i32 = 65_536;

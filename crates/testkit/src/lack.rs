@@ -2,7 +2,6 @@
 
 /// Something that shared tests check, and that a lesson declares in [`crate::lesson_tests!`] if it has none.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Lack {
     /// Rules that a learner builds.
     Rules,

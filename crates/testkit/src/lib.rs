@@ -10,7 +10,7 @@ mod played;
 pub mod practice;
 #[cfg(not(target_arch = "wasm32"))]
 mod prose;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod scenarios;
 pub mod seeds;
 pub mod suites;
@@ -19,7 +19,6 @@ mod trials;
 mod watching;
 
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub use interpreter::interpreter;
 pub use lack::Lack;
 pub use plans::{FAULTS_FOR, further_faults, plans, usual_faults};

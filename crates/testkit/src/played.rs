@@ -7,7 +7,6 @@ use kit::session::words::{NamesOf, parse, play};
 use kit::session::{MessageOf, NoteOf, Params, ReplyOf, Session, Taught};
 
 /// A run at the end of its script.
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Played<L: Taught> {
     /// The run, as the page has it.

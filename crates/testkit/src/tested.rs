@@ -57,7 +57,7 @@ impl Tested {
 
     /// Fails if a test met no case and the lesson does not declare that, or the other way round.
     #[track_caller]
-    pub fn assert_has(&self, what: Lack, has: bool) {
+    pub(crate) fn assert_has(&self, what: Lack, has: bool) {
         let id = self.about.id;
         match self.lacks.iter().find(|(lack, _)| *lack == what) {
             Some((_, why)) => assert!(!has, "{id} has {what:?}: remove `{what:?}: {why:?}`"),

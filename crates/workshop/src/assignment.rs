@@ -25,7 +25,6 @@ pub(crate) enum Retry {
 
 /// An assignment.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Assignment {
     /// Its name in addresses and on the command line.
     pub id: &'static str,

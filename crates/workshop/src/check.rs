@@ -35,7 +35,6 @@ const FURTHER_WORK_A_RUN: u64 = 300_000;
 
 /// A run in which a property is violated.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Failure {
     /// The id of the property, or `cost`.
     pub property: String,
@@ -49,7 +48,6 @@ pub struct Failure {
 
 /// The result of the runs without faults.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Calm {
     /// One for each of [`Assignment::costs`]; none if a property was violated.
     pub costs: Vec<u32>,
@@ -59,7 +57,6 @@ pub struct Calm {
 
 /// The result of a check.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Report {
     /// How many runs under faults were made, the failing one included.
     pub runs: u64,
@@ -88,7 +85,6 @@ impl Report {
 
 /// The host could not run Python: it ran out of stack or memory. That says nothing about the program.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Unavailable;
 
 /// Checks a program on these seeds, in one thread. `on_run` is told how many runs have passed.

@@ -28,7 +28,6 @@ pub(crate) enum Measure {
 
 /// A cost of an assignment.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Cost {
     pub(crate) measure: Measure,
     /// What the reference solution takes.

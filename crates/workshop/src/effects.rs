@@ -11,7 +11,7 @@ use engine::sim::Micros;
 pub const BYTES_MAX: usize = 100_000;
 pub const COUNT_MAX: usize = 500;
 /// Replies have a lower limit, because the monitors keep every reply of a run.
-pub const REPLY_BYTES_MAX: usize = 4_000;
+pub(crate) const REPLY_BYTES_MAX: usize = 4_000;
 /// The most characters in the type of a message, and in the name of a timer or a role.
 pub const NAME_CHARS_MAX: usize = 60;
 const PRINT_CHARS_MAX: usize = 2_000;

@@ -48,7 +48,7 @@ enum Within {
 }
 
 /// The first invisible character of each line, in code or in a string. Comments are skipped.
-pub fn all_in(source: &str) -> Vec<Invisible> {
+pub(crate) fn all_in(source: &str) -> Vec<Invisible> {
     let (mut all, mut within) = (Vec::new(), Within::Code);
     for (line, text) in (1..).zip(source.lines()) {
         let characters: Vec<char> = text.chars().collect();

@@ -5,7 +5,7 @@ use serde::de::{Deserializer, IgnoredAny, MapAccess, Visitor};
 use serde_json::value::RawValue;
 
 /// The limit for values that are otherwise shown in full.
-pub const WHOLE_CHARS_MAX: usize = 100_000;
+pub(crate) const WHOLE_CHARS_MAX: usize = 100_000;
 
 pub fn is_valid(text: &str) -> bool {
     serde_json::from_str::<IgnoredAny>(text).is_ok()
@@ -46,7 +46,7 @@ pub fn whole(text: &str) -> Option<i64> {
 }
 
 /// Parses a list of integers.
-pub fn wholes(text: &str) -> Option<Vec<i64>> {
+pub(crate) fn wholes(text: &str) -> Option<Vec<i64>> {
     let items: Vec<&RawValue> = serde_json::from_str(text).ok()?;
     items.iter().map(|item| whole(item.get())).collect()
 }

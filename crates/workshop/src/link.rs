@@ -16,7 +16,6 @@ pub(crate) fn appendix(program: &Program) -> Vec<u8> {
 
 /// A link with code, read but not run.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct CodeLink {
     pub assignment: &'static Assignment,

@@ -4,7 +4,6 @@ use engine::i18n::Text;
 
 /// An assignment in a list.
 #[derive(PartialEq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Listed {
     /// Its name in addresses and on the command line.

@@ -17,7 +17,6 @@ const HANDLERS: [&str; 5] = ["on_first_start", "on_start", "on_message", "on_req
 
 /// Why a text is no program.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum SourceError {
     /// It has this many bytes.
     TooLong(usize),

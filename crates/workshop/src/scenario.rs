@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 
 /// The seed and the acts of a run.
 #[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Scenario {
     pub seed: u64,

@@ -2,7 +2,6 @@
 
 /// A paragraph or an item of a list. Code stands between backticks.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Block {
     /// Whether it is an item.
@@ -12,7 +11,6 @@ pub struct Block {
 
 /// An assignment in one language.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Sheet {
     /// The task. Its first paragraph can stand alone.
     pub blocks: Vec<Block>,

@@ -7,7 +7,7 @@ mod backdrop;
 mod census;
 mod chart;
 mod conclusion;
-pub mod experiments;
+mod experiments;
 mod idea;
 mod outlook;
 mod plates;

@@ -6,7 +6,7 @@
 mod outlook;
 mod properties;
 pub mod protocol;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod scorecard;
 mod setup;
 mod state;

@@ -7,7 +7,7 @@ mod experiment;
 mod practice;
 mod properties;
 // Public only for this lesson's tests.
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod protocol;
 mod setup;
 mod story;

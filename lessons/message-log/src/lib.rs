@@ -7,7 +7,7 @@ mod properties;
 // Public only for this lesson's tests.
 #[cfg(not(test))]
 mod practice;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod protocol;
 mod setup;
 mod story;

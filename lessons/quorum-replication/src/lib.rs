@@ -7,7 +7,7 @@ mod experiments;
 mod outlook;
 #[cfg(not(test))]
 mod practice;
-pub mod properties;
+mod properties;
 pub mod protocol;
 mod setup;
 mod story;

@@ -6,7 +6,7 @@
 mod experiments;
 mod outlook;
 mod parts;
-pub mod properties;
+mod properties;
 pub mod protocol;
 mod setup;
 mod story;

@@ -8,8 +8,8 @@ use crate::session::Params;
 use crate::sim::{Input, MessageFault, MessageId, Micros, NodeId, RecordId};
 
 /// What a press asks for. Components emit commands, and the player carries them out.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Debug)]
+#[allow(missing_docs)]
 pub enum Command {
     // Playback.
     TogglePlay,

@@ -4,7 +4,6 @@ use crate::sim::Micros;
 
 /// One thing that a task asks for.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct TaskCondition {
     /// Whether it holds now.
     pub is_met: bool,
@@ -15,7 +14,6 @@ pub struct TaskCondition {
     /// Whether it can never hold again in this run.
     pub is_lost: bool,
     /// For a wait: its span, and when it began.
-    #[doc(hidden)]
     pub wait: Option<(Micros, Option<Micros>)>,
 }
 

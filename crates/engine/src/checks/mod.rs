@@ -2,13 +2,11 @@
 //! responses to clients are linearizable.
 
 mod condition;
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod consistency;
 pub mod linearizable;
 mod monitor;
 
-#[doc(hidden)]
 pub use condition::TaskCondition;
-#[doc(hidden)]
 pub use monitor::InFact;
 pub use monitor::{Kind, Mark, Monitor, Signal, Verdict, Watch, sometimes};

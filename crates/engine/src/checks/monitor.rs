@@ -61,7 +61,6 @@ pub enum Verdict {
 }
 
 /// Whether a safety property actually held, even if its assumptions did not.
-#[doc(hidden)]
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum InFact<'a> {
     /// None has been found.
@@ -90,7 +89,6 @@ pub trait Monitor<P: Protocol>: Clone + Hash + 'static {
     }
 
     /// For the goal of a task: the lines that must all hold, as they stand.
-    #[doc(hidden)]
     fn checklist(&self, world: &World<P>, lang: Lang) -> Vec<TaskCondition> {
         let _ = (world, lang);
         Vec::new()
@@ -228,13 +226,11 @@ impl<P: Protocol> Watch<P> {
     }
 
     /// For a property whose verdict was corrected after a release: tasks go on using this monitor, so that no mark changes.
-    #[doc(hidden)]
     pub fn with_goal(self, released: impl Monitor<P>) -> Self {
         Self { goal: Some(Rc::new(released)), ..self }
     }
 
     /// Whether [`Watch::with_goal`] has given tasks another monitor.
-    #[doc(hidden)]
     pub fn has_own_goal(&self) -> bool {
         self.goal.is_some()
     }
@@ -256,7 +252,6 @@ impl<P: Protocol> Watch<P> {
     }
 
     /// What the run shows of an *always*, apart from its assumptions.
-    #[doc(hidden)]
     pub fn in_fact(&self) -> InFact<'_> {
         match (&self.first_hit, &self.regardless, &self.verdict) {
             (Some((mark, text)), ..) => InFact::Broken(*mark, text),
@@ -278,7 +273,6 @@ impl<P: Protocol> Watch<P> {
     }
 
     /// See [`Monitor::checklist`].
-    #[doc(hidden)]
     pub fn checklist(&self, world: &World<P>, lang: Lang) -> Vec<TaskCondition> {
         self.monitor.checklist(world, lang)
     }

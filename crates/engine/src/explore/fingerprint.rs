@@ -13,7 +13,7 @@ const FACTOR: u64 = 0x1319_8a2e_0370_7345;
 /// Mixes 64 bits so that each bit of the result depends on every bit given. Different numbers
 /// stay different, so that a state that fits into 64 bits has a fingerprint of its own (the
 /// finaliser of Steele, Lea and Flood 2014, "Fast splittable pseudorandom number generators").
-pub const fn mix(bits: u64) -> u64 {
+pub(crate) const fn mix(bits: u64) -> u64 {
     let bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let bits = (bits ^ (bits >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     bits ^ (bits >> 31)

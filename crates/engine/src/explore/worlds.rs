@@ -132,7 +132,6 @@ impl<'a, P: Protocol> Worlds<'a, P> {
     }
 
     /// Makes the model record unclaimed properties in this bit set, which the workers of a parallel search share.
-    #[doc(hidden)]
     pub fn marking(self, unclaimed: Arc<AtomicU64>) -> Self {
         let worlds = Self { unclaimed, ..self };
         worlds.mark_unclaimed(&worlds.first);

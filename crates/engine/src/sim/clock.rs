@@ -72,7 +72,7 @@ impl Clock {
     }
 
     /// Makes the clock run at another rate from now on.
-    pub fn set_drift(&mut self, now: Micros, drift_ppm: i32) {
+    pub(crate) fn set_drift(&mut self, now: Micros, drift_ppm: i32) {
         self.read_at_since_us = self.read(now);
         self.since = now;
         self.elapsed = self.monotonic(now);
@@ -91,7 +91,7 @@ impl Clock {
 
     /// The true duration `global` as measured by this clock.
     #[inline]
-    pub fn to_local(&self, global: Micros) -> Micros {
+    pub(crate) fn to_local(&self, global: Micros) -> Micros {
         match self.drift_ppm {
             0 => global,
             _ => scale(global, self.rate_ppm(), PPM),

@@ -24,7 +24,6 @@ pub enum DiskFault {
 
 /// A disk has lost data that it had acknowledged.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct DataLoss {
     /// Whose disk.
     pub node: NodeId,
@@ -60,7 +59,7 @@ impl<D: Clone> Writes<D> {
     }
 
     /// The fault that strikes the next write.
-    pub const fn strikes_next(&self) -> Option<RecordId> {
+    pub(crate) const fn strikes_next(&self) -> Option<RecordId> {
         match self {
             Self::LosesNext(record) | Self::TearsNext(record) => Some(*record),
             Self::Durable | Self::Cached(_) => None,

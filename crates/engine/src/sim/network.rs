@@ -21,7 +21,7 @@ impl Latency {
     pub const MAX: Micros = Micros::from_s(600);
 
     /// True when all its numbers are within [`Latency::MAX`].
-    pub fn is_sane(self) -> bool {
+    pub(crate) fn is_sane(self) -> bool {
         let (a, b) = match self {
             Self::Fixed(a) => (a, a),
             Self::Uniform(a, b) | Self::Normal(a, b) | Self::Exponential(a, b) => (a, b),

@@ -60,13 +60,13 @@ impl Sheet {
     }
 
     /// Whether encoding the unchanged text gives `bytes` back.
-    pub fn is_written_as(&self, bytes: &[u8]) -> bool {
+    pub(crate) fn is_written_as(&self, bytes: &[u8]) -> bool {
         self.encoded(&self.text) == bytes
     }
 
     /// The text with cells of `column` replaced. `numbers` maps a record's index to its new cell. A record that is too
     /// short is padded with separators.
-    pub fn with_column(&self, column: usize, numbers: &BTreeMap<usize, String>) -> String {
+    pub(crate) fn with_column(&self, column: usize, numbers: &BTreeMap<usize, String>) -> String {
         let (mut text, mut copied) = (String::new(), 0);
         for (record, number) in numbers {
             let (mut start, mut missing) = (self.starts[*record], 0);

@@ -84,7 +84,7 @@ pub fn numbered(titles: &[String]) -> String {
 
 /// An ID without the formatting that platforms and spreadsheets add: `="s101"` gives `s101`, and `20,260,101.00` gives
 /// `20260101`.
-pub fn bare_id(cell: &str) -> String {
+pub(crate) fn bare_id(cell: &str) -> String {
     let id = cell.trim().trim_start_matches(['#', '\'', '=', '"']).trim_end_matches('"');
     let whole = id.strip_suffix(".00").or(id.strip_suffix(".0")).unwrap_or(id);
     let groups: Vec<&str> = whole.split([',', '.', ' ', '\u{a0}', '\u{202f}']).collect();
@@ -94,14 +94,14 @@ pub fn bare_id(cell: &str) -> String {
 }
 
 /// Whether a spreadsheet has rounded a long ID, as in `2.02301E+09`. Several students then have the same.
-pub fn is_rounded(id: &str) -> bool {
+pub(crate) fn is_rounded(id: &str) -> bool {
     id.to_ascii_lowercase()
         .split_once("e+")
         .is_some_and(|(front, back)| front.replace(',', ".").parse::<f64>().is_ok() && back.parse::<u8>().is_ok())
 }
 
 /// The error message for an ID that [`is_rounded`].
-pub fn rounded_words(id: &str, lang: Lang) -> String {
+pub(crate) fn rounded_words(id: &str, lang: Lang) -> String {
     say!(
         lang,
         "a spreadsheet has rounded the ID {id}; download the file again, or format that column as text",
@@ -109,20 +109,20 @@ pub fn rounded_words(id: &str, lang: Lang) -> String {
     )
 }
 
-pub fn is_mail(cell: &str) -> bool {
+pub(crate) fn is_mail(cell: &str) -> bool {
     let is_whole = |(name, host): (&str, &str)| !name.is_empty() && host.contains('.');
     cell.len() <= 2 * SHORT_BYTES_MAX && !cell.contains([' ', ',', '/']) && cell.split_once('@').is_some_and(is_whole)
 }
 
 /// Whether a cell looks like an ID, such as `s101` or `20260101`, and not like a count or a grade.
-pub fn is_like_id(cell: &str) -> bool {
+pub(crate) fn is_like_id(cell: &str) -> bool {
     let id = bare_id(cell);
     (4..=20).contains(&id.len())
         && id.bytes().all(|it| it.is_ascii_alphanumeric())
         && id.contains(|it: char| it.is_ascii_digit())
 }
 
-pub fn is_like_name(cell: &str) -> bool {
+pub(crate) fn is_like_name(cell: &str) -> bool {
     let is_of_name = |letter: char| letter.is_alphabetic() || is_combining(letter) || " ,.'’-·".contains(letter);
     cell.len() <= SHORT_BYTES_MAX
         && cell.starts_with(char::is_alphabetic)
@@ -131,7 +131,7 @@ pub fn is_like_name(cell: &str) -> bool {
 }
 
 /// Whether a cell looks like a date, such as `2026-10-01` or `01.10.2026 09:00`.
-pub fn is_like_time(cell: &str) -> bool {
+pub(crate) fn is_like_time(cell: &str) -> bool {
     let mut numbers = cell.split(['-', '/', '.', ':', ' ', 'T']).filter(|it| it.parse::<u16>().is_ok());
     cell.starts_with(|it: char| it.is_ascii_digit()) && numbers.nth(2).is_some()
 }

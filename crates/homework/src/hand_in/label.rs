@@ -39,12 +39,12 @@ pub struct Label {
 
 impl Label {
     /// This label, for a link in a table's column with the given title.
-    pub fn in_column(self, title: &str) -> Self {
+    pub(crate) fn in_column(self, title: &str) -> Self {
         Self { words: join_with_space(&phrase(title), &self.words), is_in_column: true, ..self }
     }
 
     /// Whether the words call the link a model answer.
-    pub fn names_model_answer(&self) -> bool {
+    pub(crate) fn names_model_answer(&self) -> bool {
         self.links_before == 0 && MODEL_ANSWER.split('|').any(|words| self.words.contains(words))
     }
 
@@ -84,7 +84,7 @@ impl Labeller {
     }
 
     /// The label of a line with a name, a task and a link. Several such lines stand under one heading.
-    pub fn of_signed_line(&self, name: &str) -> Label {
+    pub(crate) fn of_signed_line(&self, name: &str) -> Label {
         let words = join_with_space(&self.phrase, &normalised_tail(name));
         Label { words, links_before: self.links, is_signed: true, is_in_column: false }
     }

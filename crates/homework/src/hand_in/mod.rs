@@ -26,7 +26,6 @@ pub struct Row {
 
 /// Somebody who handed something in.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Student {
     /// As the platform has it, or else as it was typed.
     pub name: String,
@@ -64,18 +63,15 @@ pub(crate) struct Source {
 
 /// Something that must be settled before all students have marks.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Doubt {
     /// What is unclear.
     pub words: String,
     /// What settles it.
     pub remedy: Remedy,
     /// Whether it concerns only some students, whose marks are withheld. The others' marks hold.
-    #[doc(hidden)]
     pub is_local: bool,
     /// An ID that stands beside several names; or, with [`Remedy::Roster`], an unmatched hand-in and a listed student, as
     /// `A=B`. The teacher can settle the doubt by saying that they are one student.
-    #[doc(hidden)]
     pub shared_id: Option<String>,
 }
 
@@ -101,7 +97,6 @@ impl Doubt {
 
 /// What settles a doubt.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Remedy {
     /// [`Columns`] chosen among these titles, or a roster.
     Columns(Vec<String>),
@@ -114,13 +109,11 @@ pub enum Remedy {
     /// Another file, which the doubt's words name.
     OtherFile,
     /// The teacher's decision on whether a run that many handed in is their work, or came with the question.
-    #[doc(hidden)]
     SharedRuns,
 }
 
 /// The columns of a table that name its students, each by its title or its number from one.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Columns {
     /// The columns that together give the name.
     pub names: Vec<String>,
@@ -130,7 +123,6 @@ pub struct Columns {
 
 /// A link or a program that was handed in.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct HandIn {
     /// An index into [`Pile::students`].
     pub student: usize,
@@ -149,7 +141,6 @@ pub struct HandIn {
 
 /// What the teacher should know of a file.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Note {
     /// The name of the file, and what there is to say.
     pub words: String,
@@ -159,7 +150,6 @@ pub struct Note {
 
 /// All that was handed in.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Pile {
     /// In the order of their first hand-ins.
     pub students: Vec<Student>,

@@ -13,7 +13,7 @@ const GENERIC_WORDS: &str = "my mine node main solution program code src py hw h
     netsplit lab exercise assignment submission version attempt 版本 \
     final new old copy v test tests util utils helper helpers init 副本 作业";
 /// A longer number is a student's ID, and no count of copies.
-pub const COUNT_DIGITS_MAX: usize = 2;
+pub(crate) const COUNT_DIGITS_MAX: usize = 2;
 /// The first character of Unicode's CJK blocks.
 const CJK_START: char = '\u{2e80}';
 /// How many rotations of a name's words are tried.
@@ -24,7 +24,7 @@ const STROKED: [(char, char); 4] = [('đ', 'd'), ('ł', 'l'), ('ø', 'o'), ('ı'
 const RESPELLINGS: &str = "ß=ss æ=a œ=o þ=th ð=d lyu=lu lv=lu nv=nu ae=a oe=o ue=u aa=a";
 
 /// The text in Unicode NFC. macOS stores file names decomposed.
-pub fn composed(text: &str) -> Cow<'_, str> {
+pub(crate) fn composed(text: &str) -> Cow<'_, str> {
     match text.is_ascii() {
         true => text.into(),
         false => ComposingNormalizerBorrowed::new_nfc().normalize(text),
@@ -32,7 +32,7 @@ pub fn composed(text: &str) -> Cow<'_, str> {
 }
 
 /// Whether a character is an accent or a tone mark on the letter before it.
-pub fn is_combining(letter: char) -> bool {
+pub(crate) fn is_combining(letter: char) -> bool {
     CanonicalCombiningClassMapBorrowed::new().get_u8(letter) != 0
 }
 
@@ -42,7 +42,7 @@ pub fn plain(text: &str) -> String {
 }
 
 /// Like [`plain`], without accents. Marks of other scripts, such as Hindi's and Thai's, stay.
-pub fn without_accents(text: &str) -> String {
+pub(crate) fn without_accents(text: &str) -> String {
     let text = plain(text);
     let letters = DecomposingNormalizerBorrowed::new_nfd().normalize_iter(text.chars());
     let unstroked = |letter| STROKED.iter().find(|it| it.0 == letter).map_or(letter, |it| it.1);
@@ -50,13 +50,13 @@ pub fn without_accents(text: &str) -> String {
 }
 
 /// A form that "Müller", "Mueller" and "Muller" share. So do some different names, such as "Xu" and "Xue".
-pub fn respelled(text: &str) -> String {
+pub(crate) fn respelled(text: &str) -> String {
     let pairs = RESPELLINGS.split(' ').filter_map(|pair| pair.split_once('='));
     pairs.fold(without_accents(text), |text, (spelling, common)| text.replace(spelling, common))
 }
 
 /// Like [`plain`], with [`FILLERS`] replaced by spaces, so that names can be found in a path or a cell.
-pub fn searchable(text: &str) -> String {
+pub(crate) fn searchable(text: &str) -> String {
     FILLERS.iter().fold(plain(text), |text, filler| text.replace(filler, " "))
 }
 
@@ -86,7 +86,7 @@ pub fn words(text: &str) -> Vec<Range<usize>> {
     all
 }
 
-pub fn words_of(name: &str) -> Vec<String> {
+pub(crate) fn words_of(name: &str) -> Vec<String> {
     let name = plain(name);
     words(&name).into_iter().map(|word| name[word].to_owned()).collect()
 }
@@ -113,12 +113,12 @@ impl Spelling {
         Self { letters, starts }
     }
 
-    pub fn is_one_word(&self) -> bool {
+    pub(crate) fn is_one_word(&self) -> bool {
         self.starts.len() == 1
     }
 
     /// Whether one is the other with spaces left out. "Linan" may be "Li Nan", but "Lin An" is somebody else.
-    pub fn may_be(&self, other: &Self) -> bool {
+    pub(crate) fn may_be(&self, other: &Self) -> bool {
         let is_within = |few: &Self, many: &Self| few.starts.iter().all(|at| many.starts.binary_search(at).is_ok());
         self.letters == other.letters && (is_within(self, other) || is_within(other, self))
     }
@@ -147,7 +147,7 @@ pub fn are_alike(one: &str, other: &str) -> bool {
 
 /// Whether each word of a name is in another, as an initial or as a short form, as with "Chris Example" and
 /// "Christopher J. Example". Words of nearly one length, such as "Li" and "Lin", are different names.
-pub fn is_short_for(short: &str, long: &str) -> bool {
+pub(crate) fn is_short_for(short: &str, long: &str) -> bool {
     let long = words_of(long);
     let stands_for = |word: &str, whole: &str| {
         let (kept, dropped) = (word.chars().count(), whole.strip_prefix(word)?.chars().count());
@@ -159,7 +159,7 @@ pub fn is_short_for(short: &str, long: &str) -> bool {
 
 /// Whether two names clearly belong to different people. If they share a word, and some other words share an initial
 /// ("Ada Example", "Ada Exmaple"), the difference counts as a typing error.
-pub fn are_apart(one: &str, other: &str) -> bool {
+pub(crate) fn are_apart(one: &str, other: &str) -> bool {
     let (words, others) = (words_of(one), words_of(other));
     let unshared_initials = |own: &[String], rest: &[String]| -> Vec<char> {
         let unshared = own.iter().filter(|word| !rest.contains(word));
@@ -172,7 +172,7 @@ pub fn are_apart(one: &str, other: &str) -> bool {
 }
 
 /// Whether two IDs differ though they are of one kind, such as two student numbers. One person has only one of a kind.
-pub fn contradict(one: &str, other: &str) -> bool {
+pub(crate) fn contradict(one: &str, other: &str) -> bool {
     let shape = |id: &str| match id.split_once('@') {
         Some((_, host)) => host.to_owned(),
         None => id.replace(char::is_alphabetic, "a").replace(char::is_numeric, "9"),
@@ -181,7 +181,7 @@ pub fn contradict(one: &str, other: &str) -> bool {
 }
 
 /// An ID, and of a mail address also what stands before the `@`.
-pub fn with_local_part(id: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn with_local_part(id: &str) -> impl Iterator<Item = &str> {
     [Some(id), id.split_once('@').map(|it| it.0)].into_iter().flatten()
 }
 

@@ -37,17 +37,17 @@ pub enum Basis {
 
 impl Basis {
     /// Whether a platform has named the file.
-    pub const fn is_platform(self) -> bool {
+    pub(crate) const fn is_platform(self) -> bool {
         matches!(self, Self::Moodle | Self::Canvas | Self::Blackboard | Self::Brightspace | Self::Teams | Self::Sakai)
     }
 
     /// Whether there is only what the student has typed, or called the file.
-    pub const fn is_students_own(self) -> bool {
+    pub(crate) const fn is_students_own(self) -> bool {
         matches!(self, Self::Typed | Self::Folder | Self::File)
     }
 
     /// Whether the file may hold the work of many, and only look like one student's.
-    pub const fn is_guess(self) -> bool {
+    pub(crate) const fn is_guess(self) -> bool {
         matches!(self, Self::Canvas | Self::Sender)
     }
 }

@@ -16,7 +16,7 @@ use engine::i18n::{Lang, say};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most students that one message names.
-pub const OTHERS_NAMED: usize = 3;
+pub(crate) const OTHERS_NAMED: usize = 3;
 
 /// A student or a group, with all that they handed in.
 pub struct Author<'a> {

@@ -94,7 +94,7 @@ impl Title {
 }
 
 /// Whether a title speaks of submissions, of teams or of meetings.
-pub fn may_title_groups(title: &str) -> bool {
+pub(crate) fn may_title_groups(title: &str) -> bool {
     Title::of(title).may_be_of_groups()
 }
 

@@ -44,7 +44,7 @@ impl Given {
     }
 
     /// The columns that hold given IDs which the known columns of IDs lack.
-    pub fn id_columns(&self, kinds: &[Option<Column>], rows: &[Vec<String>]) -> Vec<usize> {
+    pub(crate) fn id_columns(&self, kinds: &[Option<Column>], rows: &[Vec<String>]) -> Vec<usize> {
         let of_ids = (0..kinds.len()).filter(|column| kinds[*column] == Some(Column::Id));
         let known: BTreeSet<String> = of_ids.flat_map(|column| cells(rows, column)).map(as_id).collect();
         let mails = rows.iter().flatten().map(|cell| cell.trim()).filter(|cell| is_mail(cell));
@@ -65,7 +65,7 @@ impl Given {
     }
 
     /// Those of the `candidates`, columns of words, that may hold the names or a part of them.
-    pub fn name_columns(&self, mut candidates: Vec<usize>, rows: &[Vec<String>]) -> Vec<usize> {
+    pub(crate) fn name_columns(&self, mut candidates: Vec<usize>, rows: &[Vec<String>]) -> Vec<usize> {
         let has_names = |column: &usize| {
             let words: BTreeSet<String> = cells(rows, *column).flat_map(words_of).collect();
             self.names.iter().filter(|name| name.iter().any(|word| words.contains(word))).count() * 2
@@ -83,7 +83,7 @@ impl Given {
     }
 
     /// Gives a row each given ID that differs from its own only in leading zeros or a suffix, unless another row fits too.
-    pub fn add_other_spellings(&self, students: &mut [Listed]) {
+    pub(crate) fn add_other_spellings(&self, students: &mut [Listed]) {
         let mut rows = BTreeMap::<String, BTreeSet<usize>>::new();
         for (row, student) in students.iter().enumerate() {
             student.ids.iter().for_each(|id| _ = rows.entry(bare_number(id).to_owned()).or_default().insert(row));

@@ -177,7 +177,7 @@ fn groups_in(cell: &str) -> Vec<String> {
 }
 
 /// The pieces of a list of groups, however its separators were typed.
-pub fn group_parts(list: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn group_parts(list: &str) -> impl Iterator<Item = &str> {
     list.split([',', ';']).map(str::trim).filter(|it| !it.is_empty())
 }
 
@@ -300,7 +300,7 @@ fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodl
 }
 
 /// Gives each student the IDs and groups that a roster has for them: by an ID, or else by a name that each list has once.
-pub fn enrich(students: &mut [Listed], roster: &[Listed]) {
+pub(crate) fn enrich(students: &mut [Listed], roster: &[Listed]) {
     let ids = roster.iter().zip(0..).flat_map(|(it, row)| it.ids.iter().map(move |id| (id, row)));
     let ids: BTreeMap<&String, usize> = ids.collect();
     let by_id = |own: &Listed| own.ids.iter().find_map(|id| ids.get(id).copied());

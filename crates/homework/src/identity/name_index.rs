@@ -27,13 +27,13 @@ impl NameIndex {
         index
     }
 
-    pub fn with_name(&self, name: &str) -> Rows {
+    pub(crate) fn with_name(&self, name: &str) -> Rows {
         self.spelled(&Spelling::of(&words_of(name)))
     }
 
     /// The rows with this name. Exact matches are preferred. If there are none, or the name is a single word, names
     /// that differ only by omitted spaces match too.
-    pub fn spelled(&self, name: &Spelling) -> Rows {
+    pub(crate) fn spelled(&self, name: &Spelling) -> Rows {
         let rows = |fits: fn(&Spelling, &Spelling) -> bool| -> Rows {
             let alike = self.spellings.get(&name.letters).into_iter().flatten();
             alike.filter(|(own, _)| fits(own, name)).map(|(_, row)| *row).collect()
@@ -45,7 +45,7 @@ impl NameIndex {
     }
 
     /// The rows whose names contain every word of `name`, which may be just a first name.
-    pub fn with_words(&self, name: &str) -> Rows {
+    pub(crate) fn with_words(&self, name: &str) -> Rows {
         let rows_per_word: Option<Vec<&Rows>> = words_of(name).iter().map(|word| self.words.get(word)).collect();
         let rows_per_word = rows_per_word.unwrap_or_default();
         let rarest = rows_per_word.iter().copied().min_by_key(|rows| rows.len());
@@ -54,7 +54,7 @@ impl NameIndex {
     }
 
     /// The rows whose names share an uncommon word with `name`.
-    pub fn with_rare_word(&self, name: &str) -> Rows {
+    pub(crate) fn with_rare_word(&self, name: &str) -> Rows {
         const RARE_ROWS_MAX: usize = 64;
         let rows_per_word = words_of(name).into_iter().filter_map(|word| self.words.get(&word));
         rows_per_word.filter(|rows| rows.len() <= RARE_ROWS_MAX).flatten().copied().collect()

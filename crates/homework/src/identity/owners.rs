@@ -40,7 +40,7 @@ pub fn names(paths: &[&str]) -> Vec<String> {
 }
 
 /// Whether two folders lie side by side, and each has a name or an ID that the other lacks. Counts and dates name nobody.
-pub fn are_of_two(one: &str, other: &str) -> bool {
+pub(crate) fn are_of_two(one: &str, other: &str) -> bool {
     let [(around, one), (other_around, other)] = [one, other].map(|it| it.rsplit_once(['/', '\\']).unwrap_or(("", it)));
     let is_date = |word: &str| word.starts_with("20") && [4, 8].contains(&word.len()) && word.parse::<u32>().is_ok();
     let [one, other]: [BTreeSet<String>; 2] = [one, other].map(|folder| {

@@ -122,12 +122,12 @@ impl<'a> Roster<'a> {
     }
 
     /// Whether a group's files are one piece of work, and not each member's own.
-    pub fn works_jointly(&self, members: &Rows) -> bool {
+    pub(crate) fn works_jointly(&self, members: &Rows) -> bool {
         self.authors.get(members).is_none_or(|authors| authors.len() < 2)
     }
 
     /// Whether it is Moodle's grading worksheet, whose rows are called participants. No other list has Moodle's numbers.
-    pub fn is_worksheet(&self) -> bool {
+    pub(crate) fn is_worksheet(&self) -> bool {
         self.listed.iter().find(|it| !it.may_be_remark).is_some_and(|it| it.is_participant)
     }
 
@@ -177,7 +177,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Removes the rows that have none of `ids`, but a different ID of the same form.
-    pub fn without_contradicted(&self, mut rows: Rows, ids: &[String]) -> Rows {
+    pub(crate) fn without_contradicted(&self, mut rows: Rows, ids: &[String]) -> Rows {
         rows.retain(|row| {
             let own = &self.listed[*row].ids;
             ids.iter().any(|id| own.contains(id)) || !ids.iter().any(|id| own.iter().any(|other| contradict(id, other)))
@@ -186,7 +186,7 @@ impl<'a> Roster<'a> {
     }
 
     /// The rows that have one of `ids`, or failing that, the part of one before its `@`.
-    pub fn with_ids(&self, ids: &[String]) -> Rows {
+    pub(crate) fn with_ids(&self, ids: &[String]) -> Rows {
         let whole: Rows = ids.iter().filter_map(|id| self.ids.get(&plain(id))).flatten().copied().collect();
         // What stands before the `@` of a private address may be anybody's user name, unless it has digits.
         let local = ids
@@ -197,7 +197,7 @@ impl<'a> Roster<'a> {
     }
 
     /// The parts of a path that can name its student, the innermost first.
-    pub fn own_parts<'s>(&self, source: &'s Source) -> Vec<&'s str> {
+    pub(crate) fn own_parts<'s>(&self, source: &'s Source) -> Vec<&'s str> {
         let parts: Vec<&str> = path_parts(&source.path).skip(self.shared).filter(|_| !source.is_shared).collect();
         // Where nothing shows which folders are the teacher's, only the file and its own folder count against a typed name.
         let most = if self.shared == 0 && !source.typed.is_empty() { 2 } else { parts.len() };
@@ -205,7 +205,7 @@ impl<'a> Roster<'a> {
     }
 
     /// The rows whose IDs or names appear in a source's path.
-    pub fn in_path(&self, source: &Source) -> (Rows, By) {
+    pub(crate) fn in_path(&self, source: &Source) -> (Rows, By) {
         // In `Ada_7001_assignsubmission_file`, 7001 is Moodle's number. It is removed, lest it match somebody's ID.
         let own = |part: &str| match part.split_once("_assignsubmission_") {
             Some((before, after)) => self.search(&format!("{} {after}", before.trim_end_matches(char::is_numeric))),
@@ -225,14 +225,14 @@ impl<'a> Roster<'a> {
     }
 
     /// The `members` whose names share a word with the source's file name.
-    pub fn member_in(&self, source: &Source, members: &Rows) -> Rows {
+    pub(crate) fn member_in(&self, source: &Source, members: &Rows) -> Rows {
         let words = self.own_parts(source).first().map_or_else(Vec::new, |file| words_of(file));
         let is_named = |row: &usize| words.iter().any(|word| self.names.has_word(*row, word));
         members.iter().copied().filter(is_named).collect()
     }
 
     /// The group that a source's cells, path or typed name mention. A text with several mentions is ignored.
-    pub fn group_in(&self, source: &Source) -> Option<Fit> {
+    pub(crate) fn group_in(&self, source: &Source) -> Option<Fit> {
         // A group "2" is named by "Group 2", but not by "Sheet 2".
         let found = |text: &str| {
             hits(text, |_, words| {
@@ -288,7 +288,7 @@ impl<'a> Roster<'a> {
 }
 
 /// Whether an ID is long enough to be looked for in a text. A short number may be that of a sheet or a copy.
-pub fn is_distinctive(id: &str) -> bool {
+pub(crate) fn is_distinctive(id: &str) -> bool {
     id.len() >= if id.chars().all(char::is_numeric) { 4 } else { 3 }
 }
 

@@ -386,7 +386,7 @@ fn student(raw: &RawHandIn, receipts: &Receipts) -> Student {
 
 /// Removes the rest of an assignment's title from a user name. Blackboard's file names begin `TITLE_USER`, and both may
 /// contain underscores, so the user names in its receipts decide.
-pub fn mend_user_name(who: &mut Who, receipts: &Receipts) {
+pub(crate) fn mend_user_name(who: &mut Who, receipts: &Receipts) {
     if let (Basis::Blackboard, [id]) = (who.basis, &mut who.ids[..]) {
         let mut ends = id.match_indices('_').map(|(at, _)| id[at + 1..].to_owned());
         if let Some(end) = ends.find(|end| receipts.contains_key(end)).filter(|_| !receipts.contains_key(id)) {

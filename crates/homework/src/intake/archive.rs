@@ -131,7 +131,7 @@ impl<'a> Archive<'a> {
     }
 
     /// Whether this is a document of Word, or a document or a spreadsheet of LibreOffice.
-    pub fn is_document(&self) -> bool {
+    pub(crate) fn is_document(&self) -> bool {
         !self.word_parts("document").is_empty() || self.zip.index_for_name("content.xml").is_some()
     }
 
@@ -149,7 +149,7 @@ impl<'a> Archive<'a> {
     }
 
     /// Whether its directory counts more files than there are names. The library keeps one file for each name.
-    pub fn has_duplicate_names(&self, bytes: &[u8]) -> bool {
+    pub(crate) fn has_duplicate_names(&self, bytes: &[u8]) -> bool {
         // The "end of central directory" record has the file count at offset 10, or 0xffff in ZIP64.
         const END_RECORD_BYTES: usize = 22;
         let end = bytes.len().saturating_sub(END_RECORD_BYTES + self.zip.comment().len());
@@ -157,7 +157,7 @@ impl<'a> Archive<'a> {
 if (self.zip.len() + 1..0xffff).contains(&usize::from(u16::from_le_bytes([low, high]))))
     }
 
-    pub fn is_workbook(&self) -> bool {
+    pub(crate) fn is_workbook(&self) -> bool {
         self.zip.index_for_name("xl/workbook.xml").is_some()
     }
 }

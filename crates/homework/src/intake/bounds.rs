@@ -9,7 +9,7 @@ pub const COLUMNS_MAX: usize = 4_096;
 /// The most cells, counted as non-empty rows times columns.
 pub const CELLS_MAX: usize = 2_000_000;
 /// The most cells in the file, including the empty ones with which a spreadsheet pads the table.
-pub const WRITTEN_CELLS_MAX: usize = 4 * CELLS_MAX;
+pub(crate) const WRITTEN_CELLS_MAX: usize = 4 * CELLS_MAX;
 pub const TEXT_BYTES_MAX: usize = 64 << 20;
 
 /// The limit that a table is past.

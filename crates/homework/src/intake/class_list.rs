@@ -10,13 +10,13 @@ use engine::i18n::{Lang, say};
 use std::collections::BTreeSet;
 
 /// How many rows are searched for the header.
-pub const HEADER_ROWS_MAX: usize = 20;
+pub(crate) const HEADER_ROWS_MAX: usize = 20;
 
 /// The rows of a sheet or a table that are not empty.
 pub type Cells = Vec<Vec<String>>;
 
 /// The list as CSV, or `None` if the file is plain text. An error says what is wrong with it.
-pub fn as_csv(bytes: &[u8], lang: Lang) -> Result<Option<Vec<u8>>, String> {
+pub(crate) fn as_csv(bytes: &[u8], lang: Lang) -> Result<Option<Vec<u8>>, String> {
     let unread = || {
         say!(
             lang,
@@ -54,7 +54,7 @@ fn read_zip(bytes: &[u8], table: &mut Table<'_>, lang: Lang) -> Result<(), Refus
 }
 
 /// How many cells of a row are known titles.
-pub fn known_titles(cells: &[String]) -> usize {
+pub(crate) fn known_titles(cells: &[String]) -> usize {
     cells.iter().filter(|cell| column(cell).is_some_and(|kind| kind != Column::Score)).count()
 }
 

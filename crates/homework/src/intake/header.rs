@@ -65,7 +65,7 @@ impl Header {
 
     /// If a column of names is empty in all `rows`, returns a header that ignores all empty columns of names and IDs.
     /// For example, a form exports an empty "Name" column if nobody had to sign in.
-    pub fn without_empty_names(&self, rows: &[&[String]]) -> Option<Self> {
+    pub(crate) fn without_empty_names(&self, rows: &[&[String]]) -> Option<Self> {
         let is_empty = |at: usize| rows.iter().all(|row| filled_cells(row, &[at]).is_empty());
         let kind = |(at, title): (usize, &String)| {
             column(title).filter(|kind| {
@@ -127,7 +127,7 @@ impl Header {
     }
 
     /// Whether its titles show a column of names or IDs.
-    pub fn has_titled_students(&self) -> bool {
+    pub(crate) fn has_titled_students(&self) -> bool {
         !(self.names.is_empty() && self.ids.is_empty() && self.numbers.is_empty())
     }
 
@@ -232,7 +232,7 @@ impl Header {
     }
 
     /// Whether the table is a list of names, tasks and links, whose names the students typed themselves.
-    pub fn is_plain_list(&self) -> bool {
+    pub(crate) fn is_plain_list(&self) -> bool {
         self.list().is_some() && self.names.len() == 1
     }
 

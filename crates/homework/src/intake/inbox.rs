@@ -13,7 +13,7 @@ fn is_json(text: &str) -> bool {
 }
 
 /// The exported files that are pasted into a text. A text that is other JSON, or damaged, counts as one.
-pub fn exports_in(text: &str) -> Vec<&str> {
+pub(crate) fn exports_in(text: &str) -> Vec<&str> {
     let (mut exports, mut rest) = (Vec::new(), text);
     while let Some(at) = rest.find("\"netsplit\"") {
         let Some(before) = rest[..at].trim_end().strip_suffix('{') else {
@@ -68,7 +68,7 @@ fn refused(refusal: Refusal, lang: Lang) -> String {
     }
 }
 
-pub fn without_links(lang: Lang) -> String {
+pub(crate) fn without_links(lang: Lang) -> String {
     say!(
         lang,
         "no row has a link to a run, so nothing in it can be graded; ask for the lines that \"Hand in\" gives, or for \

@@ -98,12 +98,12 @@ fn name(part: &str) -> String {
 }
 
 /// The hand-ins of a text, which may be markup.
-pub fn find_hand_ins(text: &str, tasks: Tasks<'_>) -> Vec<RawHandIn> {
+pub(crate) fn find_hand_ins(text: &str, tasks: Tasks<'_>) -> Vec<RawHandIn> {
     find_hand_ins_after(&mut Labeller::default(), text, tasks)
 }
 
 /// Like [`find_hand_ins`], for a text that continues what `labeller` has read.
-pub fn find_hand_ins_after(labeller: &mut Labeller, text: &str, tasks: Tasks<'_>) -> Vec<RawHandIn> {
+pub(crate) fn find_hand_ins_after(labeller: &mut Labeller, text: &str, tasks: Tasks<'_>) -> Vec<RawHandIn> {
     let plain = is_markup(text).then(|| shown(text));
     let text = unwrapped(plain.as_deref().unwrap_or(text));
     let mut raw_hand_ins = Vec::<RawHandIn>::new();

@@ -102,7 +102,7 @@ pub fn body(link: &str) -> &str {
 }
 
 /// Every link of a text whose checksum is right, wherever it stands, unless its [`body`] is known.
-pub fn whole_besides<'a>(text: &'a str, known: &BTreeSet<&str>) -> impl Iterator<Item = &'a str> {
+pub(crate) fn whole_besides<'a>(text: &'a str, known: &BTreeSet<&str>) -> impl Iterator<Item = &'a str> {
     text.match_indices('.').filter_map(move |(dot, _)| {
         let start = text[..dot].strip_suffix(|it: char| it.is_ascii_digit())?.len();
         let written = &text[start..dot + 1 + prefix_while(&text[dot + 1..], is_body_char).len()];
@@ -123,7 +123,7 @@ fn stored_run(text: &str) -> Option<Found<'_>> {
 }
 
 /// The text with every link that was wrapped over several lines, escaped, or lost letters to smileys, whole again.
-pub fn unwrapped(text: &str) -> Cow<'_, str> {
+pub(crate) fn unwrapped(text: &str) -> Cow<'_, str> {
     if text.contains(INVISIBLE) {
         return unwrapped(&text.replace(INVISIBLE, "")).into_owned().into();
     }

@@ -101,7 +101,7 @@ pub fn mailbox(bytes: &[u8]) -> Option<Vec<&[u8]>> {
 }
 
 /// Old mail programs on the Mac end their lines with a carriage return alone.
-pub fn with_line_feeds(bytes: &[u8]) -> Cow<'_, [u8]> {
+pub(crate) fn with_line_feeds(bytes: &[u8]) -> Cow<'_, [u8]> {
     match (is_from_line(bytes) || is_field(bytes)) && !bytes.contains(&b'\n') {
         true => bytes.iter().map(|it| if *it == b'\r' { b'\n' } else { *it }).collect(),
         false => bytes.into(),

@@ -52,7 +52,7 @@ fn tag_name(inside: &str) -> Option<&str> {
 }
 
 /// Whether a text has tags that only markup has.
-pub fn is_markup(text: &str) -> bool {
+pub(crate) fn is_markup(text: &str) -> bool {
     let mut names = text.split('<').skip(1).filter_map(tag_name);
     names.any(|name| name == "a" || LINES.iter().chain(&ROWS).any(|it| it.eq_ignore_ascii_case(name)))
 }
@@ -63,7 +63,7 @@ fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
 }
 
 /// A document of Word with the addresses of its links, which it keeps in another file.
-pub fn with_targets(document: &str, relations: &str) -> String {
+pub(crate) fn with_targets(document: &str, relations: &str) -> String {
     let relation = |tag| Some((attribute(tag, "Id")?, attribute(tag, "Target")?));
     let targets: BTreeMap<&str, &str> = relations.split('<').filter_map(relation).collect();
     let mut pieces = document.split("<w:hyperlink");
@@ -83,7 +83,7 @@ pub fn shown(markup: &str) -> String {
 }
 
 /// Gives a table the rows of markup, if that has a table of hand-ins and is not merely laid out as one.
-pub fn read_table(markup: &str, table: &mut Table<'_>) -> bool {
+pub(crate) fn read_table(markup: &str, table: &mut Table<'_>) -> bool {
     // A cell takes two tags, or four with its paragraph.
     let tags_max = CELLS_MAX * if markup.contains("<text:p") { 4 } else { 2 };
     if bounds::count(markup.as_bytes(), b"<") > tags_max {

@@ -25,7 +25,6 @@ mod workbook;
 
 pub use crate::hand_in::{Columns, Doubt, HandIn, Note, Pile, Remedy, Student};
 pub use archive::{ARCHIVE_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX, UNPACKED_BYTES_MAX};
-#[doc(hidden)]
 pub use text::decoded as decoded_text;
 pub(crate) use text::{decoded, encoding_of, guess_words};
 
@@ -40,7 +39,6 @@ use std::collections::BTreeSet;
 
 /// A known task, with the names by which a hand-in may refer to it.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct TaskName {
     pub lesson: String,

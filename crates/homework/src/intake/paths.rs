@@ -40,7 +40,7 @@ pub fn students(paths: &[&str]) -> Vec<Option<Who>> {
 }
 
 /// Whether the download really is from Canvas: several names match its pattern, and no two share a number.
-pub fn is_canvas<'a>(students: impl Iterator<Item = &'a Who>) -> bool {
+pub(crate) fn is_canvas<'a>(students: impl Iterator<Item = &'a Who>) -> bool {
     let mut names = BTreeMap::<&String, BTreeSet<&String>>::new();
     for who in students.filter(|who| who.basis == Basis::Canvas) {
         names.entry(&who.ids[0]).or_default().insert(&who.name);
@@ -56,7 +56,7 @@ pub fn parts(path: &str) -> impl DoubleEndedIterator<Item = &str> {
 impl Who {
     /// The student of Blackboard's receipt, whose first line is `Name: Ada Example (s101)`. In another language, the
     /// name of the file must confirm the ID.
-    pub fn of_receipt(path: &str, text: &str) -> Option<Self> {
+    pub(crate) fn of_receipt(path: &str, text: &str) -> Option<Self> {
         let mut lines = text.lines();
         let (key, value) = lines.next()?.split_once([':', '：'])?;
         let (name, id) = unsigned(value);

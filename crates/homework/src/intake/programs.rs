@@ -35,7 +35,7 @@ pub fn assignment(path: &str, text: &str, set: &[String]) -> Option<&'static str
 }
 
 /// Whether a text begins exactly as a program that the page has saved. A heading in Markdown can look much the same.
-pub fn has_head(text: &str) -> bool {
+pub(crate) fn has_head(text: &str) -> bool {
     let line = text.trim_start().split(['\n', '\r']).next();
     let id = line.and_then(|line| line.trim_end().strip_prefix("# netsplit: "));
     LISTED.iter().any(|listed| Some(listed.id) == id)

@@ -9,7 +9,7 @@ use kit::session::{LinkError, lesson_of};
 /// A list has a name, a task and a link in each row.
 const COLUMN_COUNT: usize = 3;
 /// The possible column separators, likeliest first.
-pub const SEPARATORS: [char; 3] = [',', ';', '\t'];
+pub(crate) const SEPARATORS: [char; 3] = [',', ';', '\t'];
 /// The line terminators, used singly or together.
 pub const ENDS: [char; 2] = ['\n', '\r'];
 /// The most line terminators within one row. Without a bound, a file of unclosed quotes would take quadratic time.
@@ -18,7 +18,7 @@ const ENDS_MAX: usize = 100;
 const CELLS_MAX: usize = 16_384;
 
 /// Whether a cell holds a link to a run, whole or damaged.
-pub fn is_or_was_link(link: &str) -> bool {
+pub(crate) fn is_or_was_link(link: &str) -> bool {
     let is_cut = link.split_once('.').is_some_and(|it| it.0.parse::<u32>().is_ok());
     is_cut || link.contains("run=") || link.contains("?show=") || lesson_of(link) != Err(LinkError::Damaged)
 }
@@ -73,7 +73,7 @@ fn is_single_row(cells: &[String], lines: &str, separator: char, positions: [usi
 }
 
 /// The cells of one line. A quote that is not closed in it is left out.
-pub fn line_cells(line: &str, separator: char) -> Vec<String> {
+pub(crate) fn line_cells(line: &str, separator: char) -> Vec<String> {
     let mut cells = Vec::new();
     let mut rest = line;
     loop {

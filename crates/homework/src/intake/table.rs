@@ -105,7 +105,7 @@ impl<'a> Table<'a> {
         }
     }
 
-    pub const fn is_too_large(&self) -> bool {
+    pub(crate) const fn is_too_large(&self) -> bool {
         self.excess.is_some()
     }
 
@@ -164,7 +164,7 @@ impl<'a> Table<'a> {
     }
 
     /// Ends a sheet.
-    pub fn end_sheet(&mut self) {
+    pub(crate) fn end_sheet(&mut self) {
         if self.is_too_large() {
             return;
         }

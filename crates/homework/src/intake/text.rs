@@ -15,7 +15,7 @@ pub fn decoded(bytes: &[u8]) -> Option<(Cow<'_, str>, Option<&'static str>)> {
 }
 
 /// The encoding of a text file, and whether that is a guess.
-pub fn encoding_of(bytes: &[u8]) -> Option<(&'static Encoding, bool)> {
+pub(crate) fn encoding_of(bytes: &[u8]) -> Option<(&'static Encoding, bool)> {
     let marked = Encoding::for_bom(bytes).map(|(encoding, _)| encoding);
     let is_wide = matches!(bytes, [1..=127, 0, 1..=127, 0, ..]);
     match marked.or(is_wide.then_some(UTF_16LE)) {
@@ -26,7 +26,7 @@ pub fn encoding_of(bytes: &[u8]) -> Option<(&'static Encoding, bool)> {
     }
 }
 
-pub fn guess_words(encoding: &str, lang: Lang) -> String {
+pub(crate) fn guess_words(encoding: &str, lang: Lang) -> String {
     say!(
         lang,
         "it is not UTF-8, and was read as {encoding}; check the names",

@@ -57,13 +57,13 @@ impl<'a> Duplicates<'a> {
 
 impl Class<'_> {
     /// The index in `authors` of a hand-in's author.
-    pub fn author_of(&self, hand_in: &Checked) -> usize {
+    pub(crate) fn author_of(&self, hand_in: &Checked) -> usize {
         self.author_indexes[hand_in.student][hand_in.source]
     }
 
     /// Gives authors the IDs that they typed in full-width brackets. Such brackets often hold a class, so an ID counts
     /// only if the run has its seed, and nobody has signed with it as the page does.
-    pub fn add_retyped_ids(&mut self, students: &[Student], checked: &[Checked], rules: &Rules) {
+    pub(crate) fn add_retyped_ids(&mut self, students: &[Student], checked: &[Checked], rules: &Rules) {
         let Some(key) = &rules.key else { return };
         let taken: BTreeSet<String> = self.authors.iter().flat_map(|author| author.signed.keys()).cloned().collect();
         for one in checked {
@@ -140,7 +140,7 @@ impl Class<'_> {
     }
 
     /// Adds a doubt for each ID that several authors give, if a point depends on it.
-    pub fn doubt_shared_ids(&mut self, checked: &[Checked], rules: &Rules) {
+    pub(crate) fn doubt_shared_ids(&mut self, checked: &[Checked], rules: &Rules) {
         let ids = match &rules.key {
             Some(key) => self.contested_ids(key, checked, rules),
             None => self.ids_with_similar_names(),

@@ -32,7 +32,6 @@ const SCORE_ROUNDING: u32 = 50;
 
 /// What earns a point.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Rules {
     /// The tasks that were set, as `lesson/task`.
     pub tasks: Vec<String>,
@@ -41,14 +40,11 @@ pub struct Rules {
     /// Whether the site's own runs earn points.
     pub counts_sites: bool,
     /// Whether a run earns points if it may have come with the question; `None` until the teacher has decided.
-    #[doc(hidden)]
     pub counts_shared: Option<bool>,
     /// The IDs that the teacher has said to be one student's, whatever names stand beside them. An entry
     /// `A=B`, as a doubt gives it, says that the unmatched hand-in A is the listed student B's.
-    #[doc(hidden)]
     pub same_students: Vec<String>,
     /// The tasks of the course's earlier versions that count, each with the task that has replaced it.
-    #[doc(hidden)]
     pub earlier_tasks: BTreeMap<String, String>,
     /// Whether a run counts without its student's seed, because an earlier version had no key.
     pub(crate) accepts_any_seed: bool,
@@ -69,7 +65,6 @@ impl Rules {
 
 /// Where else a run is found.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Copied {
     /// The site stores it.
     Site,
@@ -79,7 +74,6 @@ pub enum Copied {
 
 /// The verdict on a hand-in, after comparing it with the rest of the class.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Finding {
     /// Whether it solves its task, and with the student's own seed if the course asks for that.
     pub is_solved: bool,
@@ -121,7 +115,6 @@ impl Finding {
 
 /// One student's marks.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Mark {
     /// The student's name.
     pub name: String,
@@ -138,7 +131,6 @@ pub struct Mark {
     /// The student's row in the gradebook.
     pub row: Option<usize>,
     /// Whether a doubt concerns the student, so that their points and total are not to be used.
-    #[doc(hidden)]
     pub is_withheld: bool,
     /// Whether anything of the student's could be graded.
     pub(crate) has_work: bool,
@@ -228,7 +220,6 @@ impl Mark {
 
 /// The marks of a class.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-#[non_exhaustive]
 pub struct Marks {
     /// The tasks that were set.
     pub tasks: Vec<String>,
@@ -392,7 +383,6 @@ impl Marks {
     }
 
     /// Whether there are marks to use in spite of these doubts: those of the students whom none concerns.
-    #[doc(hidden)]
     pub fn are_usable(&self, doubts: &[Doubt]) -> bool {
         let has_marks = self.marks.iter().any(|mark| mark.has_work && !mark.is_withheld);
         doubts.iter().all(|doubt| doubt.is_local && has_marks)
@@ -419,7 +409,6 @@ impl Marks {
     }
 
     /// A student's name, with the ID if another has that name too.
-    #[doc(hidden)]
     pub fn full_name(&self, mark: &Mark) -> String {
         let first = self.marks.partition_point(|other| other.name.to_lowercase() < mark.name.to_lowercase());
         let mut namesakes =

@@ -86,7 +86,6 @@ impl Marks {
     }
 
     /// How many hand-ins that do not fit this course would earn points under other rules. `judge` gives the marks under those.
-    #[doc(hidden)]
     pub fn count_fitting(&self, checked: &[Checked], other: &Rules, judge: impl FnOnce() -> Self) -> usize {
         // A course without a key accepts any seed, even a copied run's. So a wrong seed points to such a course only if
         // nobody has a point in this one.

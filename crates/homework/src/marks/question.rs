@@ -243,7 +243,7 @@ fn owners(class: &Class<'_>, checked: &[Checked], rules: &Rules) -> Vec<Owner> {
 
 /// Takes the points from the question's runs. Gives a line that says so if there are any, and a doubt for each
 /// unclear run on which a point depends.
-pub fn discount(
+pub(crate) fn discount(
     class: &Class<'_>,
     checked: &[Checked],
     rules: &Rules,

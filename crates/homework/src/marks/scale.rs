@@ -104,7 +104,7 @@ pub fn number(written: &str) -> Option<f64> {
 }
 
 /// Whether a comma is the decimal mark in a number. Before three digits it sets thousands apart, unless a point does.
-pub fn has_decimal_comma(written: &str) -> bool {
+pub(crate) fn has_decimal_comma(written: &str) -> bool {
     let parts = written.trim().rsplit_once(',');
     parts.is_some_and(|(whole, part)| {
         !part.contains('.')
@@ -121,7 +121,7 @@ pub fn is_ambiguous(written: &str) -> bool {
 
 /// The maximum in a column's title, as text. It is the number shortly after a keyword of [`BEFORE`], as in "HW 1 (out
 /// of 20)", or else the one just before a keyword of [`AFTER`], as in "HW 1 (20 points)".
-pub fn in_title(title: &str) -> Option<String> {
+pub(crate) fn in_title(title: &str) -> Option<String> {
     let (title, is_number_char) = (title.to_lowercase(), |it: char| it.is_ascii_digit() || it == '.' || it == ',');
     // In Moodle's "Assignment: Best 3 out of 5 (Real)", all but the last bracket is the activity's name.
     let bracket = title.rfind(['(', '（']).filter(|_| is_moodles_title(&title));
@@ -159,7 +159,7 @@ pub fn in_title(title: &str) -> Option<String> {
 }
 
 /// Whether a title has the form of those in Moodle's export, such as "Quiz: Week 1 (Real)".
-pub fn is_moodles_title(title: &str) -> bool {
+pub(crate) fn is_moodles_title(title: &str) -> bool {
     title.contains([':', '：']) && title.ends_with([')', '）'])
 }
 

@@ -7,7 +7,6 @@ use crate::syntax::csv;
 impl Marks {
     /// The point of a hand-in. `None` if that is not known: its student's marks are withheld, or it is a program that
     /// could not be checked.
-    #[doc(hidden)]
     pub fn point(&self, mark: &Mark, hand_in: usize) -> Option<u8> {
         let finding = &self.findings[hand_in];
         (!mark.is_withheld && !finding.is_unchecked).then_some(finding.counts.into())

@@ -11,7 +11,6 @@ const FORMAT: [u8; 5] = *b"quiz1";
 
 /// One attempt at a quiz.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct AnswerSheet {
     pub quiz: Quiz,
     pub seed: u64,

@@ -23,7 +23,6 @@ pub fn is_quiz(task: &str) -> bool {
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Quiz {
     pub lesson: String,
     /// The id of each kind, and how many of its questions are drawn from. They are sorted.

@@ -17,7 +17,6 @@ use xxhash_rust::xxh64::xxh64;
 
 /// A hand-in for one task, replayed.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Checked {
     /// An index into [`crate::intake::Pile::students`].
     pub student: usize,

@@ -51,7 +51,6 @@ pub fn losses(checked: &[Checked], lang: Lang) -> Vec<String> {
 
 /// A program that was handed in.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Code {
     /// What it is handed in for.

@@ -63,7 +63,11 @@ impl Grade {
 }
 
 /// The grade, and the run at its end if it could be played. `find` gives a lesson by its name.
-pub fn examined(row: &Row, find: fn(&str) -> Option<&'static Entry>, lang: Lang) -> (Grade, Option<Box<Session>>) {
+pub(crate) fn examined(
+    row: &Row,
+    find: fn(&str) -> Option<&'static Entry>,
+    lang: Lang,
+) -> (Grade, Option<Box<Session>>) {
     let [name, task, link] = &row.cells;
     let session = if row.is_damaged {
         Err(say!(

@@ -68,7 +68,7 @@ pub fn heading(way: Way) -> Point {
 }
 
 /// The distance from the centre of a rectangle of `size` to its edge, in the direction `toward`.
-pub fn reach_px(toward: Point, size: Point) -> f64 {
+pub(crate) fn reach_px(toward: Point, size: Point) -> f64 {
     f64::min(size.x / toward.x.abs().max(DIVISOR_MIN), size.y / toward.y.abs().max(DIVISOR_MIN)) / 2.0
 }
 

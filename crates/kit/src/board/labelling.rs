@@ -74,7 +74,7 @@ impl Candidate<'_> {
 
     /// Whether one label can stand for both messages. Numbers are ignored, so "vote 3" is like "vote 4". The messages
     /// of clients must match exactly.
-    pub fn is_like(&self, other: &Self) -> bool {
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
         let (one, two) = (self.message, other.message);
         let is_not_digit = |byte: &u8| !byte.is_ascii_digit();
         let says_same = match one.glyph.shape {
@@ -85,7 +85,7 @@ impl Candidate<'_> {
     }
 
     /// Whether so many messages are like it that they share one label.
-    pub fn is_one_of_many(&self, all: &[Candidate]) -> bool {
+    pub(crate) fn is_one_of_many(&self, all: &[Candidate]) -> bool {
         all.iter().filter(|other| self.is_like(other)).count() > OWN_LABELS_MAX
     }
 

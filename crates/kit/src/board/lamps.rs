@@ -76,7 +76,7 @@ fn tick(middle: Point, radius: f64) -> String {
 }
 
 /// Each lamp's label and state.
-pub fn screen_reader_text(lamps: &[Lamp], lang: Lang) -> String {
+pub(crate) fn screen_reader_text(lamps: &[Lamp], lang: Lang) -> String {
     let mut words = String::new();
     for lamp in lamps {
         words += lamp.label;

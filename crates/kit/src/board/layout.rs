@@ -94,7 +94,7 @@ impl NodeBox {
         self.width < NARROW
     }
 
-    pub fn header_height(&self) -> f64 {
+    pub(crate) fn header_height(&self) -> f64 {
         match (self.large, self.is_narrow()) {
             (true, _) => 66.0,
             (_, true) => 52.0,

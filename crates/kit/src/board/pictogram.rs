@@ -33,7 +33,7 @@ pub fn strokes(pictogram: Pictogram) -> &'static str {
 }
 
 /// The mark of the role that matters most.
-pub fn crown() -> &'static str {
+pub(crate) fn crown() -> &'static str {
     lucide::LuCrown.data
 }
 

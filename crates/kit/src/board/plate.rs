@@ -87,7 +87,7 @@ const NAMED_DOT_MIN: f64 = 28.0;
 const ICON_DOT_MIN: f64 = 18.0;
 
 /// The node's kind, state and facts in one line.
-pub fn screen_reader_text(node: &SceneNode, plate: &Plate, lang: Lang) -> String {
+pub(crate) fn screen_reader_text(node: &SceneNode, plate: &Plate, lang: Lang) -> String {
     let mut words = format!("{} {}", plate.kind.noun, node.words);
     for fact in &plate.facts {
         let value = fact.value_in_words();

@@ -43,7 +43,7 @@ pub fn zigzag(way: Way) -> String {
 }
 
 /// Labels the poor links where there is room left, on them or just beside them.
-pub fn draw_labels(staging: &Staging, layout: &Layout, room: &mut Occupancy, svg: &mut Svg) {
+pub(crate) fn draw_labels(staging: &Staging, layout: &Layout, room: &mut Occupancy, svg: &mut Svg) {
     let (font, mut labelled) = (Font::bold(layout.font_size), Vec::new());
     for link in staging.scene.links.iter() {
         let is_absent = room.absent.contains(&link.a) || room.absent.contains(&link.b);

@@ -98,7 +98,7 @@ fn outline(&Tile { call, middle, side }: &Tile) -> String {
 }
 
 /// Draws a queue behind a plate's text: one brick for each call, from the bottom up, until the plate is full.
-pub fn draw_pile(svg: &mut Svg, queue: &Queue, plate: Area) {
+pub(crate) fn draw_pile(svg: &mut Svg, queue: &Queue, plate: Area) {
     let (side_margins, top_margin, bottom_margin) = (8.0, 6.0, 7.0);
     // Each row of bricks is one dashed line.
     let in_row = f64::from(((plate.size.x - side_margins) / BRICK.x) as u8);

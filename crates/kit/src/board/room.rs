@@ -49,7 +49,7 @@ impl Occupancy {
     }
 
     /// Records a node's box, the badges that stick out of it (`tabs`), its facts and its text.
-    pub fn add_node(&mut self, id: NodeId, area: Area, drawn: &mut Drawn) {
+    pub(crate) fn add_node(&mut self, id: NodeId, area: Area, drawn: &mut Drawn) {
         self.taken.push(area);
         self.taken.append(&mut drawn.tabs);
         self.targets.push((Target::Node(id), area));
@@ -67,7 +67,7 @@ impl Occupancy {
         }
     }
 
-    pub fn area_of(&self, target: Target) -> Option<Area> {
+    pub(crate) fn area_of(&self, target: Target) -> Option<Area> {
         let found = self.targets.iter().find(|(known, _)| *known == target);
         found.map(|(_, area)| *area)
     }
@@ -77,7 +77,7 @@ impl Occupancy {
         (half.x..=self.size.x - half.x).contains(&area.at.x) && (half.y..=self.size.y - half.y).contains(&area.at.y)
     }
 
-    pub fn covers_text(&self, area: Area) -> bool {
+    pub(crate) fn covers_text(&self, area: Area) -> bool {
         self.text_boxes.iter().any(|(text_box, _)| text_box.meets(&area))
     }
 
@@ -88,7 +88,7 @@ impl Occupancy {
 
     /// Finds a free position for a box of `size` on the path `way`, or just beside it. It is as near as possible to the
     /// fraction `wanted` of the path; other fractions are tried up to `limit`. Returns the fraction and the position.
-    pub fn free_along(&self, way: Way, (wanted, limit): (f64, f64), size: Point) -> Option<(f64, Point)> {
+    pub(crate) fn free_along(&self, way: Way, (wanted, limit): (f64, f64), size: Point) -> Option<(f64, Point)> {
         let length = way.from.distance(way.to);
         // (cost, fraction, position)
         let mut best: Option<(f64, f64, Point)> = None;
@@ -107,7 +107,7 @@ impl Occupancy {
     }
 
     /// A position near `wanted` at which a box of `size` covers no text. It may lie on a plate.
-    pub fn nearest_off_text(&self, wanted: Point, size: Point) -> Option<Point> {
+    pub(crate) fn nearest_off_text(&self, wanted: Point, size: Point) -> Option<Point> {
         const DIRECTIONS: i32 = 8;
         const CIRCLES: i32 = 12;
         const CIRCLE_SPACING: f64 = 8.0;
@@ -120,12 +120,17 @@ impl Occupancy {
     }
 
     /// The free position nearest to `wanted` for a box of `size`.
-    pub fn nearest_free(&self, wanted: Point, size: Point) -> Option<Point> {
+    pub(crate) fn nearest_free(&self, wanted: Point, size: Point) -> Option<Point> {
         self.nearest_free_where(wanted, size, &|_| true)
     }
 
     /// Searches a grid for the position nearest to `wanted` that is both free and `allowed`.
-    pub fn nearest_free_where(&self, wanted: Point, size: Point, allowed: &dyn Fn(Point) -> bool) -> Option<Point> {
+    pub(crate) fn nearest_free_where(
+        &self,
+        wanted: Point,
+        size: Point,
+        allowed: &dyn Fn(Point) -> bool,
+    ) -> Option<Point> {
         const STEP: f64 = 8.0;
         const NEARBY: f64 = 80.0;
         const WHOLE_STAGE: f64 = 1e4;

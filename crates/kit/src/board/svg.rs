@@ -46,7 +46,7 @@ pub fn joined(one: Area, other: Area) -> Area {
     area(left, (top + bottom) / 2.0, right - left, bottom - top)
 }
 
-pub fn contains_point(area: Area, place: Point) -> bool {
+pub(crate) fn contains_point(area: Area, place: Point) -> bool {
     let size = Point::default();
     area.meets(&Area { at: place, size })
 }
@@ -70,7 +70,7 @@ pub fn cross(middle: Point, half_size: f64) -> String {
 }
 
 /// Path data for a triangular arrowhead at `tip`, pointing away from `from`.
-pub fn arrowhead(from: Point, tip: Point, length: f64) -> String {
+pub(crate) fn arrowhead(from: Point, tip: Point, length: f64) -> String {
     const HALF_WIDTH_PER_LENGTH: f64 = 0.55;
     // The lower bound avoids a division by zero.
     let base = tip.toward(from, length / from.distance(tip).max(0.01));
@@ -168,7 +168,7 @@ impl Svg {
     }
 
     /// Writes text centred on `middle`.
-    pub fn centred(&mut self, class: &str, middle: Point, font: Font, words: &str) {
+    pub(crate) fn centred(&mut self, class: &str, middle: Point, font: Font, words: &str) {
         let size = at(font.width(words), font.size);
         self.write(class, middle, font, " text-anchor=\"middle\"", words);
         self.record_text_box(Area { at: middle, size }, words);
@@ -192,7 +192,7 @@ impl Svg {
     }
 
     /// Shortens a text with "…" if it is wider than `width_max`.
-    pub fn truncate_to_fit(&mut self, words: &str, font: Font, width_max: f64) -> String {
+    pub(crate) fn truncate_to_fit(&mut self, words: &str, font: Font, width_max: f64) -> String {
         if font.width(words) <= width_max + 0.5 {
             return words.to_owned();
         }
@@ -214,7 +214,7 @@ impl Svg {
     }
 }
 
-pub fn chip_width(font: Font, words: &str) -> f64 {
+pub(crate) fn chip_width(font: Font, words: &str) -> f64 {
     font.width(words) + CHIP_PADDING.x
 }
 

@@ -145,7 +145,7 @@ impl Traffic<'_> {
     }
 
     /// How a message looks without its label.
-    pub fn unlabelled_face(&self, message: &SceneMessage, capsule: Option<&Capsule>, staging: &Staging) -> Face {
+    pub(crate) fn unlabelled_face(&self, message: &SceneMessage, capsule: Option<&Capsule>, staging: &Staging) -> Face {
         let has_label = false;
         match self.look(&message.glyph, capsule, message.way, has_label).face {
             Face::Symbol | Face::Letters if staging.periodic.contains(&message.id) => Face::Dot,

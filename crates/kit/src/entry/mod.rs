@@ -307,7 +307,6 @@ macro_rules! lesson {
 
         /// Its search with late messages.
         #[cfg(not(any(test, target_arch = "wasm32")))]
-        #[doc(hidden)]
         pub static LATE_SEARCH: $crate::session::LateSearch = $crate::session::LateSearch::of::<$lesson>();
 
         /// The lesson's complete table of functions.

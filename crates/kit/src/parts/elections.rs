@@ -10,7 +10,6 @@ const LEADERS_MIN: usize = 3;
 
 /// Says that leaders come and go since the last fault or repair, and names a server that unseats them. `None` if
 /// leadership is stable. `is_candidacy` and `is_victory` recognise the notes of a server that stands, and that wins.
-#[doc(hidden)]
 pub fn unstable_leadership<L: Picture>(
     aftermath: &Aftermath<'_, L::P>,
     [is_candidacy, is_victory]: [fn(&NoteOf<L>) -> bool; 2],

@@ -33,7 +33,6 @@ pub fn breaks<L: Claims>(id: &'static str, settings: &[Setting], property: &str)
 ///
 /// # Panics
 /// When the lesson has no such task, which a test of every stored run excludes.
-#[doc(hidden)]
 pub fn solves<L: Teaching>(id: &'static str, task: &str) -> Watch<L::P> {
     let task = L::tasks().into_iter().find(|it| it.id == task);
     task.expect("the lesson has the tasks that its refutations solve").goal.as_goal(id)

@@ -2,7 +2,6 @@
 
 /// Whether something is true of the run so far: see [`crate::session::Picture::lamps`].
 #[derive(Copy, Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Lamp {
     /// What is true while it is lit, in a word or two of the reader's language.
     pub label: &'static str,

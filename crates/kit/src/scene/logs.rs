@@ -5,7 +5,6 @@ use engine::sim::NodeId;
 
 /// An entry of a log.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct LogCell {
     /// Its index, from 1. A log may have gaps.
     pub index: u64,
@@ -28,7 +27,6 @@ impl LogCell {
 
 /// A server's log.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct LogRow {
     /// The server.
     pub node: NodeId,

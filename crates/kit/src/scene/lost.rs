@@ -9,7 +9,7 @@ const SPREAD_MAX: usize = 40;
 
 /// Moves each lost message back along its path until it overlaps none that was lost earlier. A message with no room
 /// on its path is omitted; it still appears in the events.
-pub fn lay_apart(lost: &mut Vec<SceneMessage>) {
+pub(crate) fn lay_apart(lost: &mut Vec<SceneMessage>) {
     if lost.len() > SPREAD_MAX {
         return;
     }

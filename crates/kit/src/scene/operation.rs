@@ -5,7 +5,6 @@ use engine::sim::{NodeId, RecordId};
 
 /// A read or a write: see [`crate::session::Picture::HISTORY`].
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Operation {
     pub client: NodeId,

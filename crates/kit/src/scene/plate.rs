@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 /// The picture of a kind of node.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Pictogram {
     /// A user or a customer.
     Person,
@@ -52,7 +51,6 @@ pub enum Pictogram {
 
 /// What a node is. It never changes in a run; a role does.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct NodeKind {
     /// Its picture.
     pub pictogram: Pictogram,
@@ -69,7 +67,6 @@ impl NodeKind {
 
 /// A part of the value of a [`Fact`].
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Piece {
     /// A few words.
     Words(String),
@@ -89,7 +86,6 @@ pub enum Piece {
 
 /// One thing about a node that matters now.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Fact {
     /// Its name for a [`super::Subject`].
     pub id: &'static str,
@@ -158,7 +154,6 @@ impl Fact {
 
 /// What a message says on the stage: about 20 letters in all.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Capsule {
     /// What it asks or tells, such as `pay 5`, in the reader's language.
     pub verb: String,

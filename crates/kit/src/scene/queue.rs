@@ -2,7 +2,6 @@
 
 /// A call in a queue, or at a worker.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum QueuedCall {
     /// The first attempt of a request.
     First,

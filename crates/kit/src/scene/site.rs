@@ -4,7 +4,6 @@ use engine::sim::NodeId;
 
 /// A data centre or an availability zone, which the stage draws as one named box: see [`crate::session::Picture::sites`].
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Site {
     /// What the box says, in the reader's language.
     pub label: &'static str,

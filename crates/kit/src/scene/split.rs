@@ -32,7 +32,7 @@ fn joined(among: &[NodeId], open: impl Iterator<Item = (NodeId, NodeId)>) -> Vec
 
 /// The line segments that separate the groups. A site is a point with the index of its group. The segments are those
 /// edges of the sites' Voronoi diagram that lie between different groups, clipped to the stage.
-pub fn borders(sites: &[(Point, usize)]) -> Vec<(Point, Point)> {
+pub(crate) fn borders(sites: &[(Point, usize)]) -> Vec<(Point, Point)> {
     let mut lines = Vec::new();
     for (i, (p, group)) in sites.iter().enumerate() {
         for (q, other) in &sites[i + 1..] {

@@ -6,7 +6,6 @@ use engine::sim::{NodeId, RecordId};
 /// What a sentence's pin is attached to. If a variant lists several things, all are outlined and the first gets the
 /// pin.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Subject {
     /// Whole nodes.
     Nodes(Vec<NodeId>),

@@ -12,7 +12,6 @@ pub(crate) enum Source {
 
 /// A column of a [`NodeTable`]. Its heading is given in English and in Chinese.
 #[derive(Copy, Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Column {
     pub(crate) source: Source,
     pub(crate) heading: (&'static str, &'static str),
@@ -38,7 +37,6 @@ impl Column {
 
 /// Up to three columns for the nodes that have one pictogram. Other nodes get a row with their plate's facts.
 #[derive(Copy, Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct NodeTable {
     pub(crate) form: Form,
     pub(crate) of: Pictogram,

@@ -6,7 +6,6 @@ use engine::sim::NodeId;
 
 /// How the nodes of a zone fill its [`Spot`].
 #[derive(Copy, Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Form {
     /// Evenly, from its first corner to its last. A single node stands in the middle.
     Line,
@@ -22,7 +21,6 @@ pub enum Form {
 
 /// A part of the stage, and the size of the plates in it. Plates shrink by themselves where they would meet.
 #[derive(Copy, Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Spot {
     /// Its first corner. A plate at 0 touches the left or upper edge of the stage, and one at 1 the other edge.
     pub from: Point,
@@ -100,7 +98,6 @@ impl From<RangeInclusive<f64>> for Extent {
 
 /// Nodes that stand together.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Zone {
     /// The nodes, in order.
     pub nodes: Vec<NodeId>,

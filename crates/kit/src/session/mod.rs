@@ -48,7 +48,6 @@ pub use lesson::declarations::{
 };
 pub use lesson::declarations::{Demonstration, Gauge, StatedTask, Story, TaskCondition};
 pub use lesson::experiment;
-#[doc(hidden)]
 pub use lesson::history_judge::HistoryJudge;
 pub use lesson::logs::{LogWords, Logs, ReadLogs};
 pub use lesson::node_facts::NodeFacts;
@@ -66,25 +65,15 @@ pub use lesson::traits::{
     Claims, Lesson, MessageOf, NoteOf, Picture, ReadHistory, ReplyOf, RequestOf, Taught, Teaching, TimerOf, Wording,
 };
 pub use lesson::trial::TrialRequest;
-#[doc(hidden)]
 pub use narration::account::{Account, Chapter};
-#[doc(hidden)]
 pub use narration::lines::Line as AccountLine;
-#[doc(hidden)]
 pub use narration::reasons::reasons;
-#[doc(hidden)]
 pub use narration::report::{Consequence, Narration, Report};
-#[doc(hidden)]
 pub use narration::sentences::event_sentence;
-#[doc(hidden)]
 pub use narration::tried_outlook::outlook;
-#[doc(hidden)]
 pub use play::in_flight::{FlightRow, in_flight};
-#[doc(hidden)]
 pub use play::log_reader::{LogReader, LogTable};
-#[doc(hidden)]
 pub use play::node_table::{NodeRow, TableView};
-#[doc(hidden)]
 pub use play::reader::{RecordHead, RunReader};
 pub use play::reading_clock::{ReadingClock, Viewing};
 pub use play::remedies::remedies;
@@ -92,25 +81,22 @@ pub use play::side_by_side::SideBySide;
 #[cfg(not(target_arch = "wasm32"))]
 pub use play::stored::StoredRun;
 pub use play::story_player::{Drive, Driven, Haste, MESSAGE_US_MIN, repairs};
-#[doc(hidden)]
 pub use play::without::repeat_acts;
-#[doc(hidden)]
 pub use run::link::Shared;
 pub use run::link::{
     LINK_CHARS_MAX, Origin, fetch_links, has_links, lesson_of, script_of, seal_link, split_link, unseal_link,
 };
 pub use run::session::{BRANCHES_MAX, Session};
 pub use run::typed::Supplied;
-pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link, explore_on};
+pub use search::explore::explore_on;
+pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link};
 pub use search::failure_search::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};
 pub use search::fuzz::{FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, minimise};
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub use search::late::LateSearch;
 pub use search::linearity::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged, linearity};
 pub use search::parallel::{Cleared, Scouted, Scouting};
 pub use view::cut::{Crossing, Cut, CutMove};
-#[doc(hidden)]
 pub use view::fault_labels::mean_latency;
 pub use view::fault_labels::short;
 pub use view::filter::{News, Sieve, Sort};

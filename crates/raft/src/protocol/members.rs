@@ -108,7 +108,6 @@ impl Raft {
 
     /// Whether a server may stand for election. A departing server may be needed until its removal
     /// is committed (thesis section 4.2.2).
-    #[doc(hidden)]
     pub fn may_stand(&self, server: &Server, log: &Log, me: NodeId) -> bool {
         let before = Self::open_change(server, log).map_or(Index::MAX, |change| change - 1);
         self.members(log).contains(&me) || self.members_at(log, before).contains(&me)

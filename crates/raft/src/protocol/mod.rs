@@ -76,7 +76,7 @@
 //! [thesis]: https://web.stanford.edu/~ouster/cgi-bin/papers/OngaroPhD.pdf
 //! [Howard and Abraham 2020]: https://decentralizedthoughts.github.io/2020-12-12-raft-liveness-full-omission/
 
-#[doc(hidden)]
+#[allow(missing_docs)]
 pub mod addressed;
 mod election;
 pub mod figures;
@@ -205,29 +205,6 @@ pub enum Variant {
 }
 
 together!(Variant);
-
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 17] = [
-        Self::None,
-        Self::VoteNotPersisted,
-        Self::UpToDateSkipped,
-        Self::CommitByCounting,
-        Self::TermVoteApart,
-        Self::StaleAckCounted,
-        Self::RevoteRefused,
-        Self::TruncatesAlways,
-        Self::SuffixKept,
-        Self::PreVoteForAnyLog,
-        Self::PreVoteCounted,
-        Self::SilentLeaderCounts,
-        Self::ReadsUnconfirmed,
-        Self::EarlyChange,
-        Self::LogKept,
-        Self::MembersForgotten,
-        Self::CommitsTooFar,
-    ];
-}
 
 /// Raft with its configuration.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,6 +1,5 @@
 //! Records and tests a lesson's pools of practice questions.
 
-#[doc(hidden)]
 pub mod checks;
 mod record;
 mod run;

@@ -16,18 +16,18 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The fewest questions for each case.
-pub const CASE_MIN: usize = 5;
+pub(crate) const CASE_MIN: usize = 5;
 /// The fewest questions in a pool.
-pub const POOL_MIN: usize = 20;
+pub(crate) const POOL_MIN: usize = 20;
 /// From this size on, a pool grows only to improve its balance.
 const POOL_FULL: usize = 36;
 /// The room beyond this size is kept for moments against wrong rules.
 const POOL_BALANCED_MAX: usize = 45;
 pub const POOL_MAX: usize = 80;
 /// The largest share of a pool that one way of guessing may get right.
-pub const GUESSED_PERCENT_MAX: usize = 60;
+pub(crate) const GUESSED_PERCENT_MAX: usize = 60;
 /// The share of a pool that a wrong rule must stay below.
-pub const WRONG_RULE_PERCENT: usize = 70;
+pub(crate) const WRONG_RULE_PERCENT: usize = 70;
 
 const RUNS: u64 = 1_500;
 /// How many different moments are kept to choose from, for each case and answer.
@@ -78,7 +78,7 @@ pub struct Recorder<'a> {
 
 impl Recorder<'_> {
     /// The lines to add after the `stored` questions.
-    pub fn new_lines(&self, stored: &[Marked]) -> String {
+    pub(crate) fn new_lines(&self, stored: &[Marked]) -> String {
         let kind = &self.practice.kinds[self.kind];
         let mut pool = Vec::from_iter(stored.iter().map(|it| Traits::of(kind, it)));
         let mut lines = String::new();

@@ -12,7 +12,6 @@ const FINAL_GAPS: u64 = 4;
 
 /// A random act. Its target is drawn from those that it can hit.
 #[derive(Copy, Clone, Debug)]
-#[non_exhaustive]
 pub enum Act {
     /// One of the requests that the lesson offers.
     Request,
@@ -163,7 +162,7 @@ impl Generator {
     }
 
     /// One of the search's acts that is possible now.
-    pub fn draw_any(&self, run: &Run, random: &mut Random) -> Option<Input> {
+    pub(crate) fn draw_any(&self, run: &Run, random: &mut Random) -> Option<Input> {
         self.draw(pick(self.search.acts, random)?, run, random)
     }
 

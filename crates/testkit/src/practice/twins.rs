@@ -27,7 +27,7 @@ pub struct Claim<'a> {
 impl Claim<'_> {
     /// Plays up to `tries` randomly edited copies of the run, with one edit at first and four at the end. Of the first
     /// [`TWINS_COMPARED`] twins, returns the closest to the original.
-    pub fn find_twin(&self, generators: &[Generator], tries: u64) -> Option<Run> {
+    pub(crate) fn find_twin(&self, generators: &[Generator], tries: u64) -> Option<Run> {
         let own = self.run.mark(self.kind, self.variation, Lang::En)?;
         let inputs = self.run.inputs_digest(own.me);
         let is_twin = |run: &Run| {

@@ -47,8 +47,7 @@ fn assert_page_finds(entry: &Entry, begin: BeginHunt, breakage: &Breakage, run: 
     let link = shown.expect("it is allowed").link().expect("it is short");
     let request =
         HuntAsk { property: None, runs_max: breakage.runs_max, disk_faults: Vec::new(), explore: None, shrink_max: 10 };
-    let mut cleared = Cleared::default();
-    cleared.runs = run.try_into().expect("it is below `runs_max`");
+    let cleared = Cleared { runs: run.try_into().expect("it is below `runs_max`"), ..Cleared::default() };
     let hunter = begin(&link, &request).expect("the link opens");
     let report = hunter.in_settings_of(breakage).hunt(cleared, &mut |_| true);
     let HuntEnd::Found(find) = report.end else {

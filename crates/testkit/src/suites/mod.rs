@@ -24,21 +24,17 @@ mod evidence;
 #[cfg(not(target_arch = "wasm32"))]
 mod flights;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod late;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod legend;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod marks;
 pub mod measure;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod phone;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod play;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod playground;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod prose;
@@ -52,17 +48,14 @@ pub mod stage;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod story;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod strip;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod tasks;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod teaching;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod verdicts;
 #[cfg(not(target_arch = "wasm32"))]
-#[doc(hidden)]
 pub mod visible;
 
 /// Defines the tests of a lesson, given its `ENTRY`, in a test program of the lesson's package.

@@ -108,7 +108,7 @@ pub enum Note {
 }
 
 impl Note {
-    pub fn announces_leader(&self) -> bool {
+    pub(crate) fn announces_leader(&self) -> bool {
         matches!(self, Self::Announced(kind, _) if kind == LEADER)
     }
 }

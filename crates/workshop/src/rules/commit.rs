@@ -64,7 +64,7 @@ fn keep_votes(votes: &mut Memory, step: &Step<'_>) -> Result<(), Text> {
     Ok(())
 }
 
-pub static DECIDE_ALIKE: Rule = Rule {
+pub(crate) static DECIDE_ALIKE: Rule = Rule {
     id: "decide-alike",
     name: Text::new("All decide alike", "决定一致"),
     headline: Text::new("The decisions differ", "决定不一致"),
@@ -90,7 +90,7 @@ pub static DECIDE_ALIKE: Rule = Rule {
     },
 };
 
-pub static EVERY_YES: Rule = Rule {
+pub(crate) static EVERY_YES: Rule = Rule {
     id: "every-yes",
     name: Text::new("Commit needs every yes", "全部同意才能提交"),
     headline: Text::new("A decision ignored the votes", "决定与投票不符"),
@@ -130,7 +130,7 @@ pub static EVERY_YES: Rule = Rule {
     },
 };
 
-pub static ALL_DECIDE: Rule = Rule {
+pub(crate) static ALL_DECIDE: Rule = Rule {
     id: "all-decide",
     name: Text::new("All decide", "最终都有决定"),
     headline: Text::new("A participant never decided", "参与者始终没有决定"),

@@ -15,7 +15,7 @@ fn leader_side(step: &Step<'_>, event: Event, term: i64) -> Side {
     event.side(text!("{name} leads term {term}", "{name} 是任期 {term} 的领导者"))
 }
 
-pub static ONE_LEADER: Rule = Rule {
+pub(crate) static ONE_LEADER: Rule = Rule {
     id: "one-leader",
     name: Text::new("One leader a term", "每个任期只有一个领导者"),
     headline: Text::new("Two leaders in one term", "同一任期出现两个领导者"),
@@ -39,7 +39,7 @@ pub static ONE_LEADER: Rule = Rule {
     },
 };
 
-pub static LEADER_STAYS: Rule = Rule {
+pub(crate) static LEADER_STAYS: Rule = Rule {
     id: "leader-stays",
     name: Text::new("A leader who stays", "领导者稳定下来"),
     headline: Text::new("No lasting leader", "没有稳定的领导者"),
@@ -140,7 +140,7 @@ fn unannounced(name: &str) -> Text {
     )
 }
 
-pub static LEADER_ANNOUNCED: Rule = Rule {
+pub(crate) static LEADER_ANNOUNCED: Rule = Rule {
     id: "leader-announced",
     name: Text::new("Leaders announce themselves", "领导者宣布当选"),
     headline: Text::new("A leader was not announced", "领导者没有宣布当选"),
@@ -187,7 +187,7 @@ fn leader_announced(announced: &mut Memory, step: &Step<'_>) -> Result<(), Viola
     Ok(())
 }
 
-pub static ONE_REQUEST: Rule = Rule {
+pub(crate) static ONE_REQUEST: Rule = Rule {
     id: "one-request",
     name: Text::new("One request an index", "每个索引只有一个请求"),
     headline: Text::new("The logs do not agree", "日志对不上"),
@@ -277,7 +277,7 @@ pub static AGREEMENT: Rule = Rule {
     },
 };
 
-pub static PROPOSED: Rule = Rule {
+pub(crate) static PROPOSED: Rule = Rule {
     id: "proposed",
     name: Text::new("The value was proposed", "值是被提议过的"),
     headline: Text::new("Nobody proposed the answer", "回答的值没有人提议过"),

@@ -138,7 +138,7 @@ fn with_evidence(summary: Text, sent: &Memory, step: &Step<'_>, wrong: &Exchange
     Violation::between(if others.is_empty() { summary } else { and(summary, listed) }, sides)
 }
 
-pub static UNIQUE: Rule = Rule {
+pub(crate) static UNIQUE: Rule = Rule {
     id: "unique",
     name: Text::new("No id twice", "编号不重复"),
     headline: Text::new("An id was given out twice", "同一个编号发了两次"),
@@ -186,7 +186,7 @@ fn values_read<'a>(step: &'a Step<'_>) -> Result<Option<(&'a Exchange, Vec<i64>)
     Ok(Some((read, values)))
 }
 
-pub static NOT_INVENTED: Rule = Rule {
+pub(crate) static NOT_INVENTED: Rule = Rule {
     id: "not-invented",
     name: Text::new("Nothing is invented", "不凭空捏造"),
     headline: Text::new("A value was invented", "出现了捏造的值"),
@@ -207,7 +207,7 @@ pub static NOT_INVENTED: Rule = Rule {
     },
 };
 
-pub static REACHES_ALL: Rule = Rule {
+pub(crate) static REACHES_ALL: Rule = Rule {
     id: "reaches-all",
     name: Text::new("Reaches all", "传到所有服务器"),
     headline: Text::new("A value did not reach a server", "有的值没有传到"),
@@ -249,7 +249,7 @@ pub static REACHES_ALL: Rule = Rule {
     },
 };
 
-pub static FALLS_SILENT: Rule = Rule {
+pub(crate) static FALLS_SILENT: Rule = Rule {
     id: "falls-silent",
     name: Text::new("Falls silent", "最终安静下来"),
     headline: Text::new("The servers did not fall silent", "服务器没有安静下来"),

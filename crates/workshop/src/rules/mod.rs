@@ -10,10 +10,25 @@ mod data;
 mod progress;
 mod sides;
 
-pub use commit::{ALL_DECIDE, DECIDE_ALIKE, EVERY_YES};
-pub use consensus::{AGREEMENT, LEADER_ANNOUNCED, LEADER_STAYS, ONE_LEADER, ONE_REQUEST, PROPOSED};
-pub use data::{CONVERGES, FALLS_SILENT, LINEARIZABLE, NOT_INVENTED, REACHES_ALL, UNIQUE};
-pub use progress::{ANSWERS, ANSWERS_ALONE, ANSWERS_WITH_MAJORITY, RUNS, TOO_MUCH_WORK};
+pub(crate) use commit::ALL_DECIDE;
+pub(crate) use commit::DECIDE_ALIKE;
+pub(crate) use commit::EVERY_YES;
+pub use consensus::AGREEMENT;
+pub(crate) use consensus::LEADER_ANNOUNCED;
+pub(crate) use consensus::LEADER_STAYS;
+pub(crate) use consensus::ONE_LEADER;
+pub(crate) use consensus::ONE_REQUEST;
+pub(crate) use consensus::PROPOSED;
+pub(crate) use data::FALLS_SILENT;
+pub(crate) use data::NOT_INVENTED;
+pub(crate) use data::REACHES_ALL;
+pub(crate) use data::UNIQUE;
+pub use data::{CONVERGES, LINEARIZABLE};
+pub(crate) use progress::ANSWERS;
+pub(crate) use progress::ANSWERS_ALONE;
+pub(crate) use progress::ANSWERS_WITH_MAJORITY;
+pub use progress::RUNS;
+pub(crate) use progress::TOO_MUCH_WORK;
 pub use sides::{Side, Sides, sides};
 
 use crate::json;
@@ -36,12 +51,12 @@ const BLAME_RESTART_CRASHES_MAX: usize = 2;
 const ONLY_ITS_DISK: &str = "with nothing but its disk.";
 
 /// Whether a violation's message mentions a restart.
-pub fn blames_restart(why: &Text) -> bool {
+pub(crate) fn blames_restart(why: &Text) -> bool {
     why.en.contains(ONLY_ITS_DISK)
 }
 
 /// Whether the property of this id is violated by two things that servers have said, and not by an error or by waiting.
-pub fn is_contradiction(id: &str) -> bool {
+pub(crate) fn is_contradiction(id: &str) -> bool {
     let rules = [&ONE_LEADER, &ONE_REQUEST, &AGREEMENT, &LINEARIZABLE, &UNIQUE, &DECIDE_ALIKE];
     rules.iter().any(|rule| rule.id == id)
 }
@@ -104,7 +119,7 @@ struct Step<'a> {
 }
 
 /// Whether a step's first record is an act that copies a message. What other acts send, a handler has sent.
-pub fn copies_a_message(record: &Record<Workshop>) -> bool {
+pub(crate) fn copies_a_message(record: &Record<Workshop>) -> bool {
     is_message_fault(record, MessageFault::Duplicate)
 }
 

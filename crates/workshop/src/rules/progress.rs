@@ -15,7 +15,7 @@ const BASE_WORK: u64 = 1_000_000;
 const WORK_PER_SECOND: u64 = 150_000;
 const ALONE_WITHIN: Micros = Micros::from_ms(300);
 
-pub static TOO_MUCH_WORK: Text = Text::new(
+pub(crate) static TOO_MUCH_WORK: Text = Text::new(
     "The nodes did too much work. Look for messages that echo for ever, and for timers that are too short.",
     "节点的工作量过大。请检查是否有消息来回不停，或者定时器间隔太短。",
 );
@@ -41,7 +41,7 @@ fn runs(_: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
     }
 }
 
-pub static ANSWERS: Rule = Rule {
+pub(crate) static ANSWERS: Rule = Rule {
     id: "answers",
     name: Text::new("Answers", "有问必答"),
     headline: Text::new("A client got no answer", "客户端没有得到回答"),
@@ -52,7 +52,7 @@ pub static ANSWERS: Rule = Rule {
     judge: answers,
 };
 
-pub static ANSWERS_WITH_MAJORITY: Rule = Rule {
+pub(crate) static ANSWERS_WITH_MAJORITY: Rule = Rule {
     id: "answers",
     name: Text::new("A majority suffices", "多数派即可"),
     headline: Text::new("A client got no answer", "客户端没有得到回答"),
@@ -99,7 +99,7 @@ fn answers(_: &mut Memory, step: &Step<'_>) -> Result<(), Violation> {
     Ok(())
 }
 
-pub static ANSWERS_ALONE: Rule = Rule {
+pub(crate) static ANSWERS_ALONE: Rule = Rule {
     id: "answers-alone",
     name: Text::new("Answers when cut off", "断网也能回答"),
     headline: Text::new("A server did not answer", "服务器没有回答"),

@@ -68,7 +68,7 @@ pub struct Causes<'a>(pub &'a [Step]);
 impl Causes<'_> {
     /// Where the search starts: the fact itself, what followed from it or undid it, and the other steps that concern
     /// the same log entry or transaction.
-    pub fn related_to_fact(&self, fact: Position) -> Vec<(u32, Position)> {
+    pub(crate) fn related_to_fact(&self, fact: Position) -> Vec<(u32, Position)> {
         let mut found = vec![(0, fact)];
         let effect = fact.effect.map(|at| &self.0[fact.place].effects[at].kind);
         let text = effect.and_then(announced).unwrap_or_default();
@@ -87,7 +87,7 @@ impl Causes<'_> {
     }
 
     /// The last requests that changed something. A wrong sum has no other cause to show.
-    pub fn last_requests(&self) -> impl Iterator<Item = (u32, Position)> {
+    pub(crate) fn last_requests(&self) -> impl Iterator<Item = (u32, Position)> {
         let is_changing_request = |it: &Step| matches!(it.event, Event::Request(_)) && it.changes().next().is_some();
         let all = (0..self.0.len()).rev().filter(move |at| is_changing_request(&self.0[*at]));
         all.take(REQUESTS_MAX).map(|at| (CONTEXT_DISTANCE, Position::step(at)))
@@ -154,7 +154,7 @@ impl Causes<'_> {
     }
 
     /// The direct causes of a step. A start, a restart and a crash have none.
-    pub fn direct_causes(&self, place: usize) -> Vec<(u32, Position)> {
+    pub(crate) fn direct_causes(&self, place: usize) -> Vec<(u32, Position)> {
         let (step, mut found) = (&self.0[place], Vec::new());
         let is_boot = |at: &usize| matches!(self.0[*at].event, Event::Start | Event::Restart);
         if is_boot(&place) || is_crash(step) {

@@ -12,7 +12,6 @@ const DIFFERENCES_MAX: usize = 6;
 
 /// A part of a variable that was added, removed or replaced.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Difference {
     /// The part: `disk.log[7:]`, `node.next[2]`. For members of a set, and for a whole value, the variable.
     pub path: String,

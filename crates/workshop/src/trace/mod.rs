@@ -21,7 +21,6 @@ use replay::Replay;
 
 /// What became of a message.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Fate {
     /// It is on its way.
     InFlight,

@@ -23,7 +23,6 @@ const EFFECTS_MAX: usize = 7;
 
 /// How one of the facts of a failure came about.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Side {
     /// The fact, without a full stop: "S3 leads term 7".
     pub title: Text,

@@ -6,7 +6,6 @@ use std::rc::Rc;
 
 /// A handler's call at a server, or a server's crash.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Step {
     /// `Session::seek(number)` goes to the moment right after it. A crash in mid-write has the number of its handler.
     pub number: u32,
@@ -24,7 +23,6 @@ pub struct Step {
 
 /// What a step handled.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Event {
     /// The server started for the first time.
     Start,
@@ -42,7 +40,6 @@ pub enum Event {
 
 /// A message or a request that arrived.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Delivery {
     /// Its number in the run.
     pub id: MessageId,
@@ -60,7 +57,6 @@ pub struct Delivery {
 
 /// The step and the line that sent a message, set a timer or changed a variable.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Origin {
     /// See [`Step::number`].
     pub step: u32,
@@ -74,7 +70,6 @@ pub struct Origin {
 
 /// One thing that a handler did.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Effect {
     /// The line of the program that did it, from one. `None` where it is not known for certain.
     pub line: Option<u32>,
@@ -84,7 +79,6 @@ pub struct Effect {
 
 /// The kinds of things that a handler does.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum EffectKind {
     /// It printed this.
     Print(String),
@@ -106,7 +100,6 @@ pub enum EffectKind {
 
 /// A message or an answer that was sent.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Sent {
     /// Its number in the run. The network's copies have others, which [`super::Trace::origin`] also knows.
     pub id: MessageId,
@@ -118,7 +111,6 @@ pub struct Sent {
 
 /// A variable's new value. Values are as Python's `repr` writes them.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Change {
     /// As the program writes it: `disk.term`, `node.votes`, or the name of a global.
     pub name: Rc<str>,

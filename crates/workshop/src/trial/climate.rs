@@ -198,20 +198,20 @@ const JUMBLED: Climate = ballots(Odds {
 /// Seeds cycle through such a list. A climate is listed several times if it finds a mistake that few others do.
 pub type Climates = &'static [Climate];
 
-pub const FOR_ANY: Climates = &[SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM];
-pub const FOR_IDS: Climates = &[SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM, REPEATED_CLOCK];
+pub(crate) const FOR_ANY: Climates = &[SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM];
+pub(crate) const FOR_IDS: Climates = &[SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM, REPEATED_CLOCK];
 #[rustfmt::skip]
-pub const FOR_ELECTION: Climates = &[
+pub(crate) const FOR_ELECTION: Climates = &[
     FORGETFUL, SPLIT_DUPLICATES, SLUGGISH, SLUGGISH, LOPSIDED, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES,
     STORM, OLD_REPLIES,
 ];
 #[rustfmt::skip]
-pub const FOR_REGISTER: Climates = &[
+pub(crate) const FOR_REGISTER: Climates = &[
     PARTIAL_BROADCAST, LOPSIDED, FORGETFUL, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM, OLD_REPLIES,
 ];
 // For Paxos and Raft, the climates with few acts come first, since their failures are easier to read.
 #[rustfmt::skip]
-pub const FOR_PAXOS: Climates = &[
+pub(crate) const FOR_PAXOS: Climates = &[
     FORGETFUL, LOPSIDED, LOPSIDED, PARTIAL_BROADCAST, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM,
     FORGETFUL,
     DOUBLED, DOUBLED, LATE_PROMISE, LATE_ACCEPTED, LATE_ACCEPTED, LATE_ACCEPTED, LATE_ACCEPTED, LATE_ACCEPTED,
@@ -219,7 +219,7 @@ pub const FOR_PAXOS: Climates = &[
     on_five(JUMBLED), on_five(SPLIT_DUPLICATES), on_five(DOUBLED_PROMISE), on_five(DOUBLED_PROMISE),
 ];
 #[rustfmt::skip]
-pub const FOR_RAFT: Climates = &[
+pub(crate) const FOR_RAFT: Climates = &[
     SUCCESSION, FORGETFUL, LOPSIDED, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM,
     SUCCESSION, FORGETFUL, LOPSIDED, SHORT_CRASHES, PARTITIONS, LOSSY, STALE, LEADER_CRASHES, STORM,
     story(&reigns::LATE_APPEND), story(&reigns::LATE_VOTE), story(&reigns::LEFTOVERS), story(&reigns::LONG_LOG),
@@ -231,9 +231,9 @@ pub const FOR_RAFT: Climates = &[
 /// The climates of each seed's second run, in which only safety is judged. `None` skips that run, to save time.
 pub type SecondClimates = &'static [Option<Climate>];
 
-pub const SECOND_FOR_PAXOS: SecondClimates = &[None, Some(SWARM)];
+pub(crate) const SECOND_FOR_PAXOS: SecondClimates = &[None, Some(SWARM)];
 #[rustfmt::skip]
-pub const SECOND_FOR_RAFT: SecondClimates = &[
+pub(crate) const SECOND_FOR_RAFT: SecondClimates = &[
     None, Some(DELAYS), Some(SWARM), Some(story(&reigns::LONG_TAIL)), Some(DELAYS), Some(SWARM), None, Some(DELAYS), None,
     Some(SWARM), Some(on_five(DELAYS)),
 ];
@@ -243,21 +243,21 @@ pub const SECOND_FOR_RAFT: SecondClimates = &[
 pub type ShortClimates = &'static [Option<Climate>];
 
 #[rustfmt::skip]
-pub const SHORT_FOR_ELECTION: ShortClimates = &[
+pub(crate) const SHORT_FOR_ELECTION: ShortClimates = &[
     None, Some(SECOND_VOTE), None, None, Some(REBORN_BEHIND), None, None, None, None, Some(REBORN_BEHIND),
 ];
-pub const SHORT_FOR_COMMIT: ShortClimates = &[None, None, None, None, Some(REBORN)];
+pub(crate) const SHORT_FOR_COMMIT: ShortClimates = &[None, None, None, None, Some(REBORN)];
 #[rustfmt::skip]
-pub const SHORT_FOR_REGISTER: ShortClimates = &[
+pub(crate) const SHORT_FOR_REGISTER: ShortClimates = &[
     None, Some(TAKEOVER), Some(TIED_WRITES), Some(REBORN_BEHIND), None, Some(REBORN), None,
 ];
 #[rustfmt::skip]
-pub const SHORT_FOR_PAXOS: ShortClimates = &[
+pub(crate) const SHORT_FOR_PAXOS: ShortClimates = &[
     None, Some(on_five(OLD_VOTES)), Some(REBORN_OUTBID), None, None, Some(REBORN_OUTBID), None, None, Some(REBORN_BEHIND),
     None, Some(OLD_VOTES), Some(REBORN_OUTBID), None, None, Some(REBORN_OUTBID), None, None, Some(REBORN_BEHIND),
 ];
 #[rustfmt::skip]
-pub const SHORT_FOR_RAFT: ShortClimates = &[
+pub(crate) const SHORT_FOR_RAFT: ShortClimates = &[
     Some(TAKEOVER), Some(SECOND_VOTE), Some(TAKEOVER), Some(REBORN_BEHIND), Some(TAKEOVER), None, Some(TAKEOVER), None,
     Some(on_five(TAKEOVER)),
     Some(TAKEOVER), Some(on_five(story(&reigns::SHORTENED))), Some(TAKEOVER), Some(REBORN_BEHIND), Some(TAKEOVER), None,

@@ -9,7 +9,10 @@ mod plan;
 mod recast;
 pub mod size;
 
-pub use plan::{Plan, calm, climates_of, harsh, long_outage, short_climate_of};
+pub(crate) use plan::climates_of;
+pub(crate) use plan::harsh;
+pub(crate) use plan::short_climate_of;
+pub use plan::{Plan, calm, long_outage};
 pub use recast::Struck;
 
 use crate::protocol::{Node, Workshop};

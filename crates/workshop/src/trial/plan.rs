@@ -127,20 +127,20 @@ pub fn calm(assignment: &'static Assignment, seed: u64) -> Plan {
 }
 
 /// A seed gives up to three runs with a climate: a main, a second and a short one. These are the first two climates.
-pub fn climates_of(assignment: &Assignment, seed: u64) -> (&'static Climate, Option<&'static Climate>) {
+pub(crate) fn climates_of(assignment: &Assignment, seed: u64) -> (&'static Climate, Option<&'static Climate>) {
     let (first, second) = (assignment.trial.climates, assignment.trial.second_climates);
     let index = |count: usize| (seed % count as u64) as usize;
     (&first[index(first.len())], second[index(second.len())].as_ref())
 }
 
 /// The climate of a seed's short run, if it has one.
-pub fn short_climate_of(assignment: &Assignment, seed: u64) -> Option<&'static Climate> {
+pub(crate) fn short_climate_of(assignment: &Assignment, seed: u64) -> Option<&'static Climate> {
     let climates = assignment.trial.short_climates;
     climates[(seed % climates.len() as u64) as usize].as_ref()
 }
 
 /// A run under faults.
-pub fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> Plan {
+pub(crate) fn harsh(assignment: &'static Assignment, climate: &Climate, seed: u64) -> Plan {
     let (mut planner, trial) = (Planner::new(assignment, seed), assignment.trial);
     planner.degrade_links(climate);
     planner.blows(climate);

@@ -27,7 +27,7 @@ fn code(workshop: &Workshop) -> String {
 }
 
 /// Whether a program asks how many servers there are.
-pub fn counts_servers(workshop: &Workshop) -> bool {
+pub(crate) fn counts_servers(workshop: &Workshop) -> bool {
     let code = code(workshop).to_lowercase();
     code.split("len(").skip(1).any(|rest| {
         let counted = rest.split(')').next().unwrap_or(rest);
@@ -37,7 +37,7 @@ pub fn counts_servers(workshop: &Workshop) -> bool {
 }
 
 /// Whether two servers take the same ballot in this run, by a scheme such as `3 * round + me` that is meant for three.
-pub fn ballots_collide(workshop: &Workshop, seed: u64, plan: Plan) -> bool {
+pub(crate) fn ballots_collide(workshop: &Workshop, seed: u64, plan: Plan) -> bool {
     if workshop.assignment.has_leader() || !has_constant_for_three(&code(workshop)) {
         return false;
     }
@@ -75,7 +75,7 @@ fn has_constant_for_three(code: &str) -> bool {
 
 /// Whether the program takes two servers for a majority. For each round of messages in turn, all but two servers crash
 /// when that round begins. The two must then not start another round, answer a client or elect a leader.
-pub fn two_suffice(workshop: &Workshop) -> bool {
+pub(crate) fn two_suffice(workshop: &Workshop) -> bool {
     (1..=ROUNDS_MAX).any(|round| {
         let mut plan = Plan::one_request(workshop.assignment, PROBE);
         plan.hunter = Some(Box::new(CrashAllButTwo { round, rounds: Rounds::default() }));

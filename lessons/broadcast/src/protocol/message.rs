@@ -9,7 +9,6 @@ pub type Vector = [u32; MEMBERS_MAX];
 
 /// What a post says.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Kind {
     /// Something that needs no answer.
     Remark,
@@ -24,7 +23,6 @@ pub enum Kind {
 
 /// An entry of the chat: what people read. The algorithm only carries it.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Entry {
     /// Who wrote it.
     pub author: NodeId,
@@ -36,7 +34,6 @@ pub struct Entry {
 
 /// How the algorithm recognises a post.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct PostId {
     /// Who wrote it.
     pub author: NodeId,
@@ -46,7 +43,6 @@ pub struct PostId {
 
 /// An entry with what the algorithm adds to it.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Post {
     /// What people read.
     pub entry: Entry,
@@ -60,7 +56,6 @@ pub struct Post {
 
 /// What members send.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Message {
     /// A post, to be shown.
     Post(Post),
@@ -72,7 +67,6 @@ pub enum Message {
 
 /// What a member waits for.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// This post is to be repeated to those who have not confirmed it.
     Repeat(PostId),
@@ -82,7 +76,6 @@ pub enum Timer {
 
 /// What a user asks of a member. It ends when the member shows the post.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Request {
     /// Post a question.
     Ask,
@@ -92,7 +85,6 @@ pub enum Request {
 
 /// The events that a member reports.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Note {
     /// The member broadcasts an entry of its own.
     Posted(Entry),

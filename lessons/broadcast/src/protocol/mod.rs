@@ -57,7 +57,6 @@ pub const SEQUENCER: NodeId = NodeId(0);
 
 /// How a post gets to the members.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Spread {
     /// Its author sends it once: best effort.
     Once,
@@ -69,7 +68,6 @@ pub enum Spread {
 
 /// The order in which posts are shown. In this protocol, each includes those before it.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Order {
     /// As they arrive.
     None,
@@ -83,7 +81,6 @@ pub enum Order {
 
 /// A rule that is left out, or one that is put in.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Variant {
     /// The correct algorithm.
     None,
@@ -109,7 +106,6 @@ engine::together!(Variant);
 
 /// The algorithm, with its settings.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Broadcast {
     /// How many members there are.
     pub members: u16,

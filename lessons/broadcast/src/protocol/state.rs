@@ -6,7 +6,6 @@ use litemap::LiteMap;
 
 /// A message that is repeated until all its receivers have confirmed it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Unconfirmed {
     pub message: Message,
@@ -16,7 +15,6 @@ pub struct Unconfirmed {
 
 /// What a crash erases.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Member {
     /// The number of its last post.
     pub numbered: u32,
@@ -28,7 +26,6 @@ pub struct Member {
 
 /// What survives a crash.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Disk {
     /// The entries that it has shown, in order.
     pub chat: Vec<Entry>,

@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// What nodes send. An answer has the `op` of what it answers.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub enum Message {
     /// To the cache: what is the price?
@@ -106,7 +105,6 @@ impl Message {
 
 /// What a node waits for.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// An app sends the message of this operation again.
     Again(u64),
@@ -120,7 +118,6 @@ pub enum Timer {
 
 /// What a user asks of an app.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Request {
     /// Read the price.
     Read,
@@ -130,7 +127,6 @@ pub enum Request {
 
 /// What an app answers.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Reply {
     /// It has read this price.
     Read(u32),
@@ -140,7 +136,6 @@ pub enum Reply {
 
 /// The events that nodes report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Note {
     /// The cache gives this app this price.
     Served(NodeId, u32),

@@ -60,7 +60,6 @@ pub const DATABASE: NodeId = NodeId(1);
 
 /// A rule that is left out, or one that is put in.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Variant {
     /// The correct algorithm.
     None,
@@ -86,7 +85,6 @@ engine::together!(Variant);
 
 /// The algorithm, with its settings.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct LookAside {
     /// How many apps there are.
     pub apps: u16,

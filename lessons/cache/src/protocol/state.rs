@@ -6,7 +6,6 @@ use litemap::LiteMap;
 
 /// What a crash erases.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Node {
     /// The cache.
     Cache(Cache),
@@ -18,7 +17,6 @@ pub enum Node {
 
 /// The cache never has both a price and a valid lease.
 #[derive(Copy, Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Cache {
     /// The cached price.
     pub price: Option<u32>,
@@ -28,7 +26,6 @@ pub struct Cache {
 
 /// The permission to store a price once.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Lease {
     /// Its number, from 1.
     pub number: u64,
@@ -40,7 +37,6 @@ pub struct Lease {
 
 /// An app.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct App {
     /// Its open operations, by their numbers.
     pub open: LiteMap<u64, Operation>,
@@ -50,7 +46,6 @@ pub struct App {
 
 /// A read or a write that is under way.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Operation {
     /// Which of the two.
     pub request: Request,
@@ -64,7 +59,6 @@ pub struct Operation {
 
 /// The steps of operations.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Step {
     /// It asks the cache.
     Get,
@@ -82,7 +76,6 @@ pub enum Step {
 
 /// What survives a crash. Each kind of node uses its own fields.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Disk {
     /// The number of the cache's last lease, or of an app's last operation.
     pub counter: u64,

@@ -116,20 +116,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 8] = [
-        Self::None,
-        Self::NoMarkers,
-        Self::Unordered,
-        Self::InPlace,
-        Self::PageBeforeLog,
-        Self::SyncRetried,
-        Self::AckBeforeLog,
-        Self::RedoBlind,
-    ];
-}
-
 /// The method of recovery.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Mode {

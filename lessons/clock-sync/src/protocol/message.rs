@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// What nodes send.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Message {
     /// To the time server: what time is it?
     Ask {
@@ -35,7 +34,6 @@ pub enum Message {
 
 /// What a node waits for.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// It is time to synchronise again.
     Poll,
@@ -49,7 +47,6 @@ pub enum Timer {
 
 /// What a user asks for.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Request {
     /// A server synchronises now.
     Sync,
@@ -61,7 +58,6 @@ pub enum Request {
 
 /// What the client answers.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Reply {
     /// The stamp of its write.
     pub stamp_us: i64,
@@ -69,7 +65,6 @@ pub struct Reply {
 
 /// The events that nodes report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Note {
     /// A server asks for the time.
     Asked,

@@ -76,7 +76,6 @@ const READ_EVERY: Micros = Micros::from_s(2);
 
 /// A rule that is left out, or one that is put in.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Variant {
     /// The correct algorithm.
     None,
@@ -100,7 +99,6 @@ engine::together!(Variant);
 
 /// The algorithm, with its settings.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct ClockSync {
     /// Whether there are a second server and a client.
     pub has_writes: bool,

@@ -4,7 +4,6 @@ use engine::sim::NodeId;
 
 /// What a crash erases.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Node {
     /// The time server has nothing but its clock.
     Time,
@@ -16,7 +15,6 @@ pub enum Node {
 
 /// A server that synchronises.
 #[derive(Copy, Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Server {
     /// When it sent its open question.
     pub asked_us: Option<i64>,
@@ -30,7 +28,6 @@ pub struct Server {
 
 /// One question with its reply.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Sample {
     /// When the question left, by the server's clock.
     pub asked_us: i64,
@@ -42,7 +39,6 @@ pub struct Sample {
 
 /// What a server knows of the present time.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Interval {
     /// It is not earlier than this.
     pub earliest_us: i64,
@@ -54,7 +50,6 @@ pub struct Interval {
 
 /// A write at a server.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Write {
     /// The client's number for it.
     pub op: u64,
@@ -66,7 +61,6 @@ pub struct Write {
 
 /// The client.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Client {
     /// The servers at which it has yet to write. The write at the first is under way.
     pub queue: Vec<NodeId>,
@@ -76,7 +70,6 @@ pub struct Client {
 
 /// What survives a crash.
 #[derive(Copy, Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Disk {
     /// The number of the client's last write.
     pub op: u64,

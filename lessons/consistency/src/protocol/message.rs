@@ -10,7 +10,6 @@ pub type Vector = [u32; REPLICAS_MAX];
 
 /// A Lamport stamp. Of two writes to a key, the one with the larger stamp wins.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Stamp {
     /// Larger than that of every write that its replica had.
     pub counter: u32,
@@ -20,7 +19,6 @@ pub struct Stamp {
 
 /// A write that a replica has accepted.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Write {
     pub key: Key,
@@ -34,7 +32,6 @@ pub struct Write {
 
 /// A client's read or write.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Operation {
     /// Who asks.
     pub client: NodeId,
@@ -48,7 +45,6 @@ pub struct Operation {
 
 /// The answer to an operation.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Answer {
     /// Who asked.
     pub client: NodeId,
@@ -64,7 +60,6 @@ pub struct Answer {
 
 /// What nodes send.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Message {
     /// An operation, sent by a client to its replica, or forwarded from there to the primary.
     Ask(Operation),
@@ -78,7 +73,6 @@ pub enum Message {
 
 /// What a node waits for.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// A replica repeats the copies of its write with this number.
     Copy(u32),
@@ -90,7 +84,6 @@ pub enum Timer {
 
 /// What a user asks of a client.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Request {
     /// Read a key.
     Read(Key),
@@ -102,7 +95,6 @@ pub enum Request {
 
 /// The events that handlers report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Note {
     /// A client begins an operation.
     Began(Command),

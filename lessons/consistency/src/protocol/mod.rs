@@ -69,7 +69,6 @@ pub const PRIMARY: NodeId = NodeId(0);
 
 /// The consistency models. Each includes those before it.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Level {
     /// The copies agree in the end.
     Eventual,
@@ -83,7 +82,6 @@ pub enum Level {
 
 /// What a client can be promised about its own session.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Guarantee {
     /// A read needs the client's writes.
     ReadYourWrites,
@@ -97,7 +95,6 @@ pub enum Guarantee {
 
 /// A rule that is left out, or one that is put in.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Variant {
     /// The correct algorithm.
     None,
@@ -123,7 +120,6 @@ engine::together!(Variant);
 
 /// The algorithm, with its settings.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Store {
     /// How many replicas there are.
     pub replicas: u16,

@@ -6,7 +6,6 @@ use litemap::LiteMap;
 
 /// What a crash erases.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Node {
     /// At a replica: the operations that wait for its vector, each with the node that it came from.
     pub waiting: Vec<(NodeId, Operation)>,
@@ -18,7 +17,6 @@ pub struct Node {
 
 /// What survives a crash. Each kind of node uses its own part.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Disk {
     /// A replica's.
     pub stored: Stored,
@@ -28,7 +26,6 @@ pub struct Disk {
 
 /// A replica's disk.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Stored {
     /// For each key, the write with the largest stamp.
     pub latest: [Option<Write>; KEYS.len()],
@@ -44,7 +41,6 @@ pub struct Stored {
 
 /// A client's disk.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Session {
     /// The half of its token that covers its writes.
     pub written: Vector,

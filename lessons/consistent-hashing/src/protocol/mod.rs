@@ -114,12 +114,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 6] =
-        [Self::None, Self::Modulo, Self::OnePoint, Self::SameMachine, Self::StaleRouter, Self::LastNode];
-}
-
 /// The system with its configuration.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ConsistentHashing {

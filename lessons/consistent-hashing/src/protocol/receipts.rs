@@ -9,7 +9,6 @@ use serde::Serialize;
 
 /// Says that a client's write of a key has been stored.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Receipt {
     pub key: Key,

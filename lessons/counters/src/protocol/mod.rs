@@ -133,19 +133,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The correct protocol and the variants that have names.
-    pub const ALL: [Self; 7] = [
-        Self::None,
-        Self::PlainLww,
-        Self::MergeAdds,
-        Self::OneMap,
-        Self::RetriesElsewhere,
-        Self::SlotForgotten,
-        Self::OpsUndeduped,
-    ];
-}
-
 /// The configuration.
 #[derive(Clone, Debug)]
 pub struct Counters {

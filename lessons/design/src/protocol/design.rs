@@ -81,6 +81,7 @@ pub struct Design {
 
 /// What a node is. Databases, servers and caches each have an index, from zero.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[allow(missing_docs)]
 pub enum Part {
     Users,
     Balancer,

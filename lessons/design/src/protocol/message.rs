@@ -28,7 +28,6 @@ pub enum Entry {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize)]
-#[non_exhaustive]
 pub enum Message {
     /// A user's request, with the number of the page that it wants. An order ignores the page.
     Ask(Call, u8),
@@ -84,7 +83,6 @@ impl Message {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// What a part does periodically.
     Tick,
@@ -103,7 +101,6 @@ pub enum Timer {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Request {
     /// One user places an order.
     Order,
@@ -140,7 +137,6 @@ pub enum Wait {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
-#[non_exhaustive]
 pub enum Note {
     /// A request has ended with this attempt.
     Ended {

@@ -41,7 +41,6 @@ mod backup;
 mod balancer;
 mod cache;
 mod database;
-#[doc(hidden)]
 pub(crate) mod design;
 mod message;
 mod monitor;
@@ -109,7 +108,6 @@ pub struct Shop {
 
 /// The memory of a part.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-#[non_exhaustive]
 pub enum Node {
     /// All users.
     Users(Users),

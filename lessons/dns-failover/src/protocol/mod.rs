@@ -110,19 +110,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The choices of the parameter `variant`.
-    pub const ALL: [Self; 7] = [
-        Self::None,
-        Self::TtlFloor,
-        Self::CachedForEver,
-        Self::FailClosed,
-        Self::OldVerdictWins,
-        Self::SerialForgotten,
-        Self::NegativeTooLong,
-    ];
-}
-
 /// The job of a node.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Job {

@@ -45,7 +45,6 @@ pub(crate) const NODES: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 
 /// The algorithm that the nodes follow.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Mode {
     /// Wait for all three values.
     All,
@@ -57,7 +56,6 @@ pub enum Mode {
 
 /// The value that a node takes into the next round if no value was proposed to it.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Tie {
     /// Its own.
     Keep,
@@ -71,7 +69,6 @@ pub enum Tie {
 
 /// A rule of the rounds that is left out, to show why it is needed.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Variant {
     /// The algorithm as it is described above.
     None,
@@ -83,7 +80,6 @@ pub enum Variant {
 
 /// The three nodes and their settings.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Consensus {
     pub mode: Mode,
@@ -99,7 +95,6 @@ pub struct Consensus {
 
 /// What a node has in its memory.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Node {
     /// What each node has told it, itself included: its starting value, or in [`Mode::Rounds`] its decision.
     pub heard: [Option<Bit>; 3],
@@ -107,7 +102,6 @@ pub struct Node {
 
 /// What survives a crash.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Disk {
     pub has_begun: bool,
@@ -120,7 +114,6 @@ pub struct Disk {
 
 /// Where a node stands in the rounds.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Position {
     /// From 1.
     pub round: u32,
@@ -132,7 +125,6 @@ pub struct Position {
 
 /// The two halves of a round.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Phase {
     /// The node has reported its value, and waits for another report.
     Reported,
@@ -142,7 +134,6 @@ pub enum Phase {
 
 /// What nodes tell each other. With `asks`, the sender lacks the same from the receiver, and wants an answer.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub enum Message {
     /// The sender's starting value.
@@ -157,7 +148,6 @@ pub enum Message {
 
 /// What a node waits for.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// It repeats a message that has had no answer.
     Repeat,
@@ -167,7 +157,6 @@ pub enum Timer {
 
 /// What a user asks of a node.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Request {
     /// To begin.
     Begin,
@@ -177,7 +166,6 @@ pub enum Request {
 
 /// The events that handlers report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub enum Note {
     Began,

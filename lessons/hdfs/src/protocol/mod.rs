@@ -99,18 +99,6 @@ pub enum Variant {
 }
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page.
-    pub const ALL: [Self; 6] = [
-        Self::None,
-        Self::RackBlind,
-        Self::TrustsOldReport,
-        Self::NoStamp,
-        Self::ForgetsTheReturned,
-        Self::BlamesTheNext,
-    ];
-}
-
 /// The configuration. Data nodes come first, rack by rack, followed by the name node and the clients.
 #[derive(Clone, Debug)]
 pub struct Hdfs {

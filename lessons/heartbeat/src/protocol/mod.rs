@@ -136,19 +136,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 7] = [
-        Self::None,
-        Self::BlamesOwnPause,
-        Self::WallClock,
-        Self::LateCounts,
-        Self::ActsInDoubt,
-        Self::OutagesCount,
-        Self::StaleAliveDropped,
-    ];
-}
-
 /// The detector with its configuration.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Heartbeat {

@@ -91,20 +91,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name in the lesson.
-    pub const ALL: [Self; 8] = [
-        Self::None,
-        Self::BlackHole,
-        Self::EjectsEveryone,
-        Self::DeepCheck,
-        Self::NoSlowStart,
-        Self::StaleLoad,
-        Self::Pardons,
-        Self::StartsOver,
-    ];
-}
-
 /// The configuration. Nodes are numbered in this order: servers, balancers, the database, users.
 #[derive(Clone, Debug)]
 pub struct Balancing {

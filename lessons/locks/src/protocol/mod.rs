@@ -101,19 +101,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 7] = [
-        Self::None,
-        Self::NoToken,
-        Self::WritesOnly,
-        Self::LeaseFromReply,
-        Self::ReleaseUnchecked,
-        Self::NoRecheck,
-        Self::NoGuid,
-    ];
-}
-
 /// The locking algorithm.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Mode {

@@ -126,20 +126,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 8] = [
-        Self::None,
-        Self::ReceiveIgnored,
-        Self::RestartForgets,
-        Self::VectorPruned,
-        Self::SendsOnce,
-        Self::EqualNotCounted,
-        Self::BelievesAll,
-        Self::CutByOwnWall,
-    ];
-}
-
 /// How long a bank waits for a confirmation before it sends its entries again.
 const RESEND_AFTER: Micros = Micros::from_ms(100);
 

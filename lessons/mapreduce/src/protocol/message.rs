@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 /// What nodes send.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub enum Message {
     /// To a worker: make an attempt at a task.
@@ -72,7 +71,6 @@ pub enum Message {
 
 /// What a node waits for.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// The coordinator pings the workers.
     Ping,
@@ -86,7 +84,6 @@ pub enum Timer {
 
 /// What a user asks of the coordinator.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Request {
     /// Start the job.
     Start,
@@ -94,7 +91,6 @@ pub enum Request {
 
 /// The events that handlers report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Note {
     /// The coordinator gives a task to a worker for the first time.
     Started(Task, NodeId),

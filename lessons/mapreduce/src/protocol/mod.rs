@@ -70,7 +70,6 @@ pub const STRAGGLES: Lie = Lie(1);
 
 /// A rule that is left out, or one that is put in.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Variant {
     /// The correct algorithm.
     None,
@@ -92,7 +91,6 @@ engine::together!(Variant);
 
 /// The algorithm, with its settings.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct MapReduce {
     /// How many workers there are.
     pub workers: u16,

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 /// A part of the job.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Task {
     /// Counts the words of one line.
     Map(u8),
@@ -16,7 +15,6 @@ pub enum Task {
 
 /// One execution of a task.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Attempt {
     pub task: Task,
@@ -27,7 +25,6 @@ pub struct Attempt {
 
 /// What a crash erases.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Node {
     /// The coordinator, with the number of pings that each node has missed.
     Coordinator(Vec<u8>),
@@ -39,7 +36,6 @@ pub enum Node {
 
 /// A worker's two slots.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Worker {
     /// The map that it runs.
     pub map: Option<Running>,
@@ -51,7 +47,6 @@ pub struct Worker {
 
 /// An attempt on its worker.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Running {
     /// Which map or reduce it is.
     pub index: u8,
@@ -63,7 +58,6 @@ pub struct Running {
 
 /// What survives a crash. Each kind of node uses its own part.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Disk {
     /// The coordinator's job, once it has started.
     pub job: Option<Job>,
@@ -77,7 +71,6 @@ pub struct Disk {
 
 /// The coordinator's record of the job.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub struct Job {
     /// The task of each attempt that has been started, in order.
     pub started: Vec<Task>,
@@ -116,7 +109,6 @@ impl Job {
 
 /// What a map leaves on its worker's disk.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Output {
     pub map: u8,
@@ -128,7 +120,6 @@ pub struct Output {
 
 /// A line of a file.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Line {
     /// The number of a word.
     pub word: u8,
@@ -138,7 +129,6 @@ pub struct Line {
 
 /// A file in the store.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct File {
     pub reduce: u8,

@@ -113,19 +113,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 7] = [
-        Self::None,
-        Self::ServersOnly,
-        Self::NoDataIsFine,
-        Self::ResetIsNegative,
-        Self::OneWindow,
-        Self::FireAndForget,
-        Self::TwoSamples,
-    ];
-}
-
 /// The monitored service with its configuration.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Monitoring {

@@ -139,20 +139,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 8] = [
-        Self::None,
-        Self::PromiseForgotten,
-        Self::VotesIgnored,
-        Self::QuorumsApart,
-        Self::SameBallot,
-        Self::AcceptPromisesNothing,
-        Self::StalePromiseCounts,
-        Self::BallotReused,
-    ];
-}
-
 /// How many values are to be chosen.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Mode {

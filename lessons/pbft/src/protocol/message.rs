@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 
 /// What nodes send.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub enum Message {
     /// The client's two signed requests.
@@ -56,7 +55,6 @@ pub enum Message {
 
 /// What a node waits for.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Timer {
     /// A replica has not executed in time, or the client has no result.
     Timeout,
@@ -64,7 +62,6 @@ pub enum Timer {
 
 /// What a user asks of the client.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[non_exhaustive]
 pub enum Request {
     /// Send A and B, and learn which is executed first.
     Send,
@@ -72,7 +69,6 @@ pub enum Request {
 
 /// The events that handlers report.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Note {
     /// The primary of this view proposes this.
     Proposed(u32, Value),

@@ -60,7 +60,6 @@ pub const CLIENT: NodeId = NodeId(0);
 
 /// A rule that is left out, or one that is put in.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Variant {
     /// The correct algorithm.
     None,
@@ -84,7 +83,6 @@ engine::together!(Variant);
 
 /// The algorithm, with its settings.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Pbft {
     /// How many replicas there are, at most 31.
     pub replicas: u16,

@@ -5,7 +5,6 @@ use serde::Serialize;
 
 /// One of the client's two requests.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub enum Value {
     /// The request that a primary proposes in an even view, if it is free to choose.
     A,
@@ -22,7 +21,6 @@ impl Value {
 
 /// What a crash erases.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 pub enum Node {
     /// The client.
     Client(Client),
@@ -32,7 +30,6 @@ pub enum Node {
 
 /// The client.
 #[derive(Copy, Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Client {
     /// Whether it has sent its requests.
@@ -67,7 +64,6 @@ impl Votes {
 
 /// A quorum of signed votes for a request in a view.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Proof {
     pub view: u32,
@@ -77,7 +73,6 @@ pub struct Proof {
 
 /// A replica's signed request for a new view.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-#[non_exhaustive]
 pub struct Change {
     /// The replica.
     pub from: NodeId,
@@ -89,7 +84,6 @@ pub struct Change {
 
 /// A replica's disk.
 #[derive(Clone, Default, PartialEq, Eq, Hash, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Replica {
     /// Whether it knows of the requests, and has not executed one.

@@ -116,20 +116,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 8] = [
-        Self::None,
-        Self::AckEarly,
-        Self::NoFencing,
-        Self::Alone,
-        Self::VisibleEarly,
-        Self::ForgetsAndLeads,
-        Self::KeepsSuffix,
-        Self::NoDiskIdentity,
-    ];
-}
-
 /// How records flow between servers, and which server replies.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Mode {

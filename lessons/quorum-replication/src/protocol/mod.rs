@@ -128,19 +128,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 7] = [
-        Self::None,
-        Self::LatestWins,
-        Self::HintsCount,
-        Self::NoDots,
-        Self::TombstoneDropped,
-        Self::CountForgotten,
-        Self::JoinsEmpty,
-    ];
-}
-
 /// How a coordinator handles copies that turn out to be stale.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
 pub enum Repair {

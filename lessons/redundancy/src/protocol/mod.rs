@@ -80,18 +80,6 @@ pub enum Variant {
 }
 together!(Variant);
 
-impl Variant {
-    /// The variants that a parameter can name.
-    pub const ALL: [Self; 6] = [
-        Self::None,
-        Self::NeverPromotes,
-        Self::UntestedStandby,
-        Self::SameMistake,
-        Self::SameRoom,
-        Self::StandbyTooSmall,
-    ];
-}
-
 /// The way in which spares are tested.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Drill {

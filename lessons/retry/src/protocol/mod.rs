@@ -125,11 +125,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 5] = [Self::None, Self::NoKey, Self::NoJitter, Self::NoBudget, Self::NeverHalfOpens];
-}
-
 /// A [`BreakerRule::slow_percent`] that cannot be reached.
 pub(crate) const NEVER_TOO_SLOW: u32 = 101;
 

@@ -101,19 +101,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that the page offers by name.
-    pub const ALL: [Self; 7] = [
-        Self::None,
-        Self::NeverGivesUp,
-        Self::DependencyInLiveness,
-        Self::NoBackoff,
-        Self::NoStartupProbe,
-        Self::StaleWrite,
-        Self::OlderVersion,
-    ];
-}
-
 /// The design that a run uses.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Mode {

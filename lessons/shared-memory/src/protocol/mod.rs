@@ -92,12 +92,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The correct algorithm, followed by the variants that the page names.
-    pub const ALL: [Self; 6] =
-        [Self::None, Self::NoWriteBack, Self::OwnClock, Self::NoCompare, Self::CountsAnswers, Self::SameStamp];
-}
-
 /// The clients that may write.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Writers {

@@ -122,20 +122,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 8] = [
-        Self::None,
-        Self::QueueUntraced,
-        Self::ContextDropped,
-        Self::HeaderPassedOn,
-        Self::FlagsWhole,
-        Self::WallDurations,
-        Self::DecidesAgain,
-        Self::LateAlone,
-    ];
-}
-
 /// How services choose the collector for their spans.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Route {

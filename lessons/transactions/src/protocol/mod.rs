@@ -95,21 +95,6 @@ pub enum Variant {
 
 together!(Variant);
 
-impl Variant {
-    /// The variants that have a name on the page, the correct protocol first.
-    pub const ALL: [Self; 9] = [
-        Self::None,
-        Self::CoordinatorNoLog,
-        Self::VoteForgotten,
-        Self::MajorityCommits,
-        Self::DoubtAborts,
-        Self::UnnumberedDecision,
-        Self::TimeoutDecides,
-        Self::UndoTwice,
-        Self::NoTombstone,
-    ];
-}
-
 /// The algorithm.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Mode {

@@ -47,7 +47,6 @@ pub struct Part<'a, M: Model> {
 
 impl<M: Model> Part<'_, M> {
     /// The same part with its operation in another model's terms, for a model that wraps that one.
-    #[doc(hidden)]
     pub fn of<'a, N: Model>(&self, operation: &'a Operation<N>) -> Part<'a, N> {
         Part { operation, is_needed: self.is_needed, place: self.place }
     }

@@ -114,7 +114,7 @@ impl Plan {
     }
 
     /// Lists the classes that can be useful near the return of `next`. The list holds for the returned range.
-    pub fn classes_near(&self, next: usize, near: &mut Vec<u32>) -> Range<usize> {
+    pub(crate) fn classes_near(&self, next: usize, near: &mut Vec<u32>) -> Range<usize> {
         const REACH: usize = 64;
         let range = next.saturating_sub(REACH)..self.done.len().min(next + REACH);
         let (first, last) = (&self.done[range.start], &self.done[range.end - 1]);

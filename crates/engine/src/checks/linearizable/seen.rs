@@ -37,7 +37,7 @@ impl Config {
     }
 
     /// Counts one more operation of `class` as having taken effect.
-    pub fn use_one(&mut self, class: u32) {
+    pub(crate) fn use_one(&mut self, class: u32) {
         match self.used.binary_search_by_key(&class, |used| used.0) {
             Ok(index) => self.used[index].1 += 1,
             Err(index) => self.used.insert(index, (class, 1)),

@@ -15,7 +15,7 @@ pub enum Upcoming<T> {
 impl<P: Protocol> World<P> {
     /// The next step, if it is a message arriving or a timer firing; `None` if it is something else, or no events
     /// remain.
-    pub fn upcoming(&self) -> Option<Upcoming<P::Timer>> {
+    pub(crate) fn upcoming(&self) -> Option<Upcoming<P::Timer>> {
         match &self.queue.first()?.1 {
             Event::Message(id) => {
                 let arrives = matches!(self.in_flight.get(id)?.end, End::Arrive);

@@ -8,7 +8,6 @@ use engine::i18n::Lang;
 use engine::sim::Micros;
 
 /// When a line holds: see [`checklist`](crate::checklist!).
-#[doc(hidden)]
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub enum LineKind {
     /// It holds while its test is true.

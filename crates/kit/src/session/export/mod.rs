@@ -64,7 +64,6 @@ impl Format {
 
 /// Why an export may disappoint.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Caveat {
     /// It has no calls, spans or messages, whichever the format is about.
     Empty,
@@ -74,7 +73,6 @@ pub enum Caveat {
 
 /// A run in some format.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Exported {
     /// The content of the file.
     pub text: String,

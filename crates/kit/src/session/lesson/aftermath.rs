@@ -4,7 +4,6 @@ use engine::i18n::Lang;
 use engine::sim::{NodeId, Protocol, Record, RecordId, What, World};
 
 /// A run since the learner's last fault: see [`crate::session::Teaching::reason`].
-#[non_exhaustive]
 pub struct Aftermath<'a, P: Protocol> {
     /// The world now.
     pub world: &'a World<P>,
@@ -38,7 +37,6 @@ impl<'a, P: Protocol> Aftermath<'a, P> {
 
 /// Why things stand as they do: see [`crate::session::Teaching::reason`].
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Conclusion {
     /// A whole sentence or two.
     pub sentence: String,

@@ -44,7 +44,6 @@ pub struct About {
 
 /// One story, as the map and a course offer it. The first of a lesson is its core, and the others go further.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Story {
     /// Its name in addresses: `#/lesson/locks?story=redlock`.
     pub name: &'static str,
@@ -56,7 +55,6 @@ pub struct Story {
 
 /// A story whose runs cannot solve tasks, because merely watching it would otherwise solve some.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Demonstration {
     /// The tasks that a student can solve by imitating it.
     pub gives_away: &'static [&'static str],
@@ -317,7 +315,6 @@ pub enum Returned {
 
 /// A card's offer of *Replay without …*. Its text is in the lesson's prose under `without.<card>`.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Without {
     /// The step of the story.
     pub card: &'static str,
@@ -336,7 +333,6 @@ impl Without {
 
 /// A figure by which a system under load is judged: see [`crate::session::Teaching::gauges`].
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Gauge {
     /// Its name, as the subject of a sentence: "Failed requests".
     pub name: &'static str,
@@ -356,9 +352,9 @@ impl Gauge {
 }
 
 /// A task defined by a teacher, not by a lesson. An input of the run carries the definition, which the id encodes.
-#[doc(hidden)]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct StatedTask {
+    /// Its name, which no task of the lesson has.
     pub id: String,
     /// The step that solves it.
     pub solved: Option<u32>,

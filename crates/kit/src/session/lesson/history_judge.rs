@@ -9,7 +9,7 @@ use engine::i18n::Text;
 use engine::sim::{Protocol, Record, What, World};
 
 /// The judge's name where a search reports a violation.
-pub(crate) const ID: &str = "history";
+pub const ID: &str = "history";
 /// How many configurations the checker of linearizability may explore for a key.
 const CONFIGURATIONS_MAX: u64 = 10_000;
 

@@ -10,7 +10,6 @@ pub type ReadLogs<P> = fn(&World<P>, Range<u64>, Lang) -> Vec<LogRow>;
 
 /// The words of a table of logs, in the lesson's own terms.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct LogWords {
     /// What a column is: "index".
     pub index: Text,
@@ -28,7 +27,6 @@ impl LogWords {
 }
 
 /// A table with a row for each server and a column for each index: see [`crate::session::Picture::logs`].
-#[non_exhaustive]
 pub struct Logs<P: Protocol> {
     pub(crate) words: LogWords,
     pub(crate) rows: ReadLogs<P>,

@@ -4,7 +4,6 @@ use engine::sim::NodeId;
 
 /// What the system can still do: see [`crate::session::Teaching::outlook`].
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Outlook {
     /// The node that it is most about, which gets its pin.
     pub node: Option<NodeId>,
@@ -19,7 +18,6 @@ pub struct Outlook {
 /// What an outlook says about new requests, if no further fault or repair happens. It is shown only if a trial
 /// agrees: see [`crate::session::Teaching::trial_request`].
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Progress {
     /// If clients keep asking, some request succeeds. A lesson need only ask who reaches whom here.
     Promised,

@@ -12,7 +12,6 @@ use engine::sim::{Micros, NodeId, Protocol, Record, RecordId, What, World};
 pub const PLAYGROUND_SEED: u64 = 1_000_000_000;
 
 /// A part of the start or of a suggested act.
-#[non_exhaustive]
 pub enum Move<P: Protocol> {
     /// Injects an input. The offer gives `None` where that makes no sense, as when there is no leader to crash.
     Do(Offer<P>),
@@ -24,7 +23,6 @@ pub enum Move<P: Protocol> {
 }
 
 /// The switch of a playground.
-#[non_exhaustive]
 pub struct Safeguard {
     pub(crate) labels: [Text; 2],
     pub(crate) settings: [&'static [Setting]; 2],
@@ -39,7 +37,6 @@ impl Safeguard {
 }
 
 /// A playground's run since its start.
-#[non_exhaustive]
 pub struct Played<'a, P: Protocol> {
     /// The world at the prepared start.
     pub start: &'a World<P>,
@@ -69,7 +66,6 @@ impl<'a, P: Protocol> Played<'a, P> {
 
 /// How one side of the switch came out, in a few words.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct Outcome {
     /// The text, such as "charged twice".
     pub words: String,
@@ -92,7 +88,6 @@ impl Outcome {
 }
 
 /// A sentence of a playground's explanation.
-#[non_exhaustive]
 pub struct Sentence {
     pub(crate) record: RecordId,
     pub(crate) at: Micros,
@@ -109,7 +104,6 @@ impl Sentence {
 
 /// A lesson's main property in at most 15 plain words: see [`crate::session::Claims::PROMISES`].
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Promise {
     /// The id of an *always* property.
     pub property: &'static str,
@@ -161,7 +155,6 @@ type ReadRun<P, T> = fn(&Played<'_, P>, Lang) -> T;
 ///
 /// The run stands still at the start and between suggestions, so their waits alone decide the timing, unless the
 /// learner plays on by hand.
-#[non_exhaustive]
 pub struct Playground<P: Protocol> {
     pub(crate) plan: Plan,
     pub(crate) offers: Vec<Offer<P>>,

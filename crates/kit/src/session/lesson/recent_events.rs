@@ -9,7 +9,6 @@ use engine::sim::{NodeId, Protocol, Record, RecordId, What, World};
 const MESSAGES_MAX: usize = 20;
 
 /// A message that was on its way since the last card.
-#[non_exhaustive]
 pub struct SeenMessage<'a, P: Protocol> {
     /// Its sender.
     pub from: NodeId,
@@ -25,7 +24,6 @@ pub struct SeenMessage<'a, P: Protocol> {
 }
 
 /// The recent events: the run from the story's last card to the present. See [`crate::session::Teaching::pins`].
-#[non_exhaustive]
 pub struct Seen<'a, P: Protocol> {
     /// The world now.
     pub world: &'a World<P>,

@@ -12,7 +12,6 @@ type NoteRows<P> = fn(&<P as Protocol>::Note, Option<&World<P>>, Lang) -> NoteRo
 type NodeRows<P> = fn(&World<P>, NodeId, Lang, &mut NodeFacts);
 
 /// The rows of a lesson: see [`crate::session::Lesson::ROWS`].
-#[non_exhaustive]
 pub struct Rows<P: Protocol> {
     /// The row of a message.
     pub message: MessageRows<P>,
@@ -38,7 +37,6 @@ impl<P: Protocol> Rows<P> {
 
 /// Which text of a message's row is formatted.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Wanted {
     /// None.
     Style,
@@ -60,7 +58,6 @@ impl Wanted {
 
 /// What a message is for. Each kind has one colour and one shape in all lessons.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum MessageKind {
     /// Between a client and the system: a black pill.
     Client,
@@ -76,7 +73,6 @@ pub enum MessageKind {
 
 /// A message's part in an exchange.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Exchange {
     /// It asks or tells, and is drawn filled.
     Asks,
@@ -88,7 +84,6 @@ pub enum Exchange {
 
 /// The row of a message.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct MessageRow {
     /// What it is for.
     pub kind: MessageKind,
@@ -134,7 +129,6 @@ impl MessageRow {
 
 /// How much a note matters to someone who asks what a fault caused.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-#[non_exhaustive]
 pub enum Rank {
     /// It is listed among the events, and left out of the account.
     Detail,
@@ -146,7 +140,6 @@ pub enum Rank {
 
 /// What a note does to the state that the history strip draws as a band on its node's lane.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub enum Phase {
     /// A state begins, and ends the one before it: a few words, and their colour.
     Begins(String, Tint),
@@ -156,7 +149,6 @@ pub enum Phase {
 
 /// The row of a note.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct NoteRow {
     /// How much it matters.
     pub rank: Rank,

@@ -20,7 +20,6 @@ const STREAM_OP: u64 = 0;
 
 /// What a step shows of a stream of requests.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub enum Traffic {
     /// Somebody wants to be served.
     Asked,

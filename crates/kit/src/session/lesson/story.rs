@@ -132,7 +132,6 @@ impl<P: Protocol> Script<P> {
     }
 
     /// How long it takes, if its cards are too short for the usual estimate of a minute each.
-    #[doc(hidden)]
     pub const fn takes_minutes(mut self, minutes: u8) -> Self {
         self.minutes = minutes;
         self
@@ -208,7 +207,6 @@ const fn sets_story(settings: &[crate::Setting]) -> bool {
 
 /// The lists that the macros compute from the scripts while compiling. They hold no function, so the map's list of
 /// stories brings no lesson's code into the first download.
-#[doc(hidden)]
 impl<P: Protocol> Script<P> {
     /// Panics at a declaration that would have no effect.
     pub const fn check(mut all: &[Self]) {
@@ -222,6 +220,7 @@ impl<P: Protocol> Script<P> {
         }
     }
 
+    /// The name and the minutes of each script.
     pub const fn stories<const N: usize>(all: &[Self]) -> [Story; N] {
         let (mut stories, mut index) = ([Story::new("", 0); N], 0);
         while index < N {
@@ -232,6 +231,7 @@ impl<P: Protocol> Script<P> {
         stories
     }
 
+    /// The title and the settings of each script.
     pub const fn tracks<const N: usize>(all: &[Self]) -> [Track; N] {
         let mut tracks = [const { Track { title: Text::new("", ""), params: &[] } }; N];
         let mut index = 0;

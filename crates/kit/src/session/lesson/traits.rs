@@ -82,7 +82,6 @@ pub trait Lesson: 'static {
     /// `("Copying Copied", "block node")`. A note whose only field is a node needs no entry.
     const NOTE_FIELDS: &'static [(&'static str, &'static str)] = &[];
     /// Recognises inputs that earlier releases would misread. A link with one is marked, so that they refuse it.
-    #[doc(hidden)]
     const IS_NEWER_ACT: Option<fn(&Input) -> bool> = None;
 
     /// The algorithm, configured.
@@ -161,7 +160,6 @@ pub trait Picture: Lesson {
         Some(Self::ROWS?.facts(world, id, lang, false).shown)
     }
     /// The name of the step of its program at which a node stands. Unlike its role, it is the same in every language.
-    #[doc(hidden)]
     fn program_step(world: &World<Self::P>, id: NodeId) -> Option<&'static str> {
         let _ = (world, id);
         None
@@ -377,20 +375,17 @@ pub trait Claims: Lesson {
         Vec::new()
     }
     /// Whether every random plan has late messages, because the variant in these parameters shows only with them.
-    #[doc(hidden)]
     fn needs_late_messages(params: &Params) -> bool {
         let _ = params;
         false
     }
     /// Whether these settings exist to show a property fail, although the variant is the correct one. The search with
     /// late messages draws no such settings.
-    #[doc(hidden)]
     fn is_unsafe_on_purpose(params: &Params) -> bool {
         let _ = params;
         false
     }
     /// What it promises of the clients' requests and answers with these parameters. The search with late messages checks it.
-    #[doc(hidden)]
     fn history_judge(params: &Params) -> Option<HistoryJudge<Self::P>> {
         let _ = params;
         None
@@ -428,7 +423,6 @@ pub trait Teaching: Lesson {
     const SCRIPTS: &'static [Script<Self::P>] = &[];
 
     /// For a lesson in which teachers can make up tasks. Only the first that a run states counts.
-    #[doc(hidden)]
     const STATED_TASK: Option<ReadStatedTask> = None;
 
     /// The tasks that can be solved only as long as no property is violated.
@@ -509,7 +503,6 @@ pub trait Teaching: Lesson {
     /// The tasks.
     fn tasks() -> Vec<Task<Self::P>>;
     /// The goal that a task had in the edition of these parameters, if it has been corrected since.
-    #[doc(hidden)]
     fn released_goal(task: &str, params: &Params) -> Option<Watch<Self::P>> {
         let _ = (task, params);
         None

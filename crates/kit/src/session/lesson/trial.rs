@@ -14,7 +14,6 @@ pub(crate) enum Success<P: Protocol> {
 }
 
 /// See [`crate::session::Teaching::trial_request`].
-#[non_exhaustive]
 pub struct TrialRequest<P: Protocol> {
     pub(crate) noun: Text,
     /// What such a request does if it succeeds.

@@ -28,7 +28,6 @@ const MANY_NODES: u16 = 16;
 
 /// A fault or a repair, and what happened after it. A request that comes before any of those has a chapter too.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Chapter {
     /// "You crashed S1".
     pub title: String,

@@ -33,21 +33,21 @@ pub(super) const REQUEST_END: &str = "end";
 
 /// The values of `Finding::weight`.
 mod weight {
-    pub const VIOLATION: u8 = 9;
-    pub const GAUGE_MOVED: u8 = 9;
-    pub const CAUSE_OF_VIOLATION: u8 = 8;
-    pub const REQUEST_LOST: u8 = 8;
-    pub const NEW_REPLY: u8 = 8;
-    pub const GAVE_UP: u8 = 7;
-    pub const MAJOR_NOTE: u8 = 7;
-    pub const TIMING: u8 = 6;
-    pub const UNANSWERED: u8 = 6;
-    pub const MISSING_NOTE: u8 = 5;
-    pub const OTHER_NUMBERS: u8 = 5;
-    pub const DELAYED_MESSAGE: u8 = 5;
-    pub const MINOR_NOTE: u8 = 4;
-    pub const MESSAGE: u8 = 3;
-    pub const PERIODIC_MESSAGE: u8 = 0;
+    pub(crate) const VIOLATION: u8 = 9;
+    pub(crate) const GAUGE_MOVED: u8 = 9;
+    pub(crate) const CAUSE_OF_VIOLATION: u8 = 8;
+    pub(crate) const REQUEST_LOST: u8 = 8;
+    pub(crate) const NEW_REPLY: u8 = 8;
+    pub(crate) const GAVE_UP: u8 = 7;
+    pub(crate) const MAJOR_NOTE: u8 = 7;
+    pub(crate) const TIMING: u8 = 6;
+    pub(crate) const UNANSWERED: u8 = 6;
+    pub(crate) const MISSING_NOTE: u8 = 5;
+    pub(crate) const OTHER_NUMBERS: u8 = 5;
+    pub(crate) const DELAYED_MESSAGE: u8 = 5;
+    pub(crate) const MINOR_NOTE: u8 = 4;
+    pub(crate) const MESSAGE: u8 = 3;
+    pub(crate) const PERIODIC_MESSAGE: u8 = 0;
 }
 
 /// How the runs differ.
@@ -296,7 +296,7 @@ impl Comparison<'_> {
     }
 
     /// When one run first has an answer or a note that the other has at another time, or not at all.
-    pub fn first_shift(&self) -> Option<Micros> {
+    pub(crate) fn first_shift(&self) -> Option<Micros> {
         let first_in = |run: &ObservedRun, other: &ObservedRun| {
             let answers = run.calls.iter().filter_map(|call| {
                 let (at, twin) = (call.end.as_ref()?.at, self.counterpart(call, other));

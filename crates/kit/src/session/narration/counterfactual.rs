@@ -241,7 +241,7 @@ impl Counterfactual {
     }
 
     /// Whether the copies hit a limit before the last request after the act.
-    pub fn ends_too_soon(&self) -> bool {
+    pub(crate) fn ends_too_soon(&self) -> bool {
         self.is_exhausted && self.request_at().is_some_and(|at| self.reached() <= at)
     }
 
@@ -274,7 +274,7 @@ impl Counterfactual {
     }
 
     /// Says that the act has made no difference up to the time `known`, if it has not, and none is in sight.
-    pub fn no_difference(&self, known: Micros, lang: Lang) -> Option<String> {
+    pub(crate) fn no_difference(&self, known: Micros, lang: Lang) -> Option<String> {
         let compared_until = self.compared_until.filter(|_| self.stops.is_empty() && !self.changes_outlook)?;
         // A lesson that counts its answers, and records none, can be compared only by those totals.
         let has_only_totals = self.with.calls.is_empty()

@@ -98,7 +98,7 @@ impl Fold {
     }
 
     /// Whether a later line has more such notes of one of its nodes. A count in this line would then pass for their total.
-    pub fn is_continued_by(&self, later: &Self) -> bool {
+    pub(crate) fn is_continued_by(&self, later: &Self) -> bool {
         let is_counted = self.events.len() > self.nodes.len() && matches!(self.topic.kind, Kind::Note { .. });
         is_counted && later.topic == self.topic && later.nodes.iter().any(|id| self.nodes.contains(id))
     }

@@ -25,7 +25,6 @@ pub(super) enum Role {
 
 /// One event, or several that one sentence covers.
 #[derive(Clone, PartialEq, Eq, Debug)]
-#[non_exhaustive]
 pub struct Line {
     /// What happened.
     pub sentence: String,

@@ -101,7 +101,7 @@ impl ObservedRun {
         self.run.state.world.gauges(&self.run.past(at, None), lang)
     }
 
-    pub fn read_gauges(&mut self, at: Micros) {
+    pub(crate) fn read_gauges(&mut self, at: Micros) {
         let values = self.gauges(at, Lang::En).into_iter().map(|gauge| gauge.value);
         self.readings.push((at, values.collect()));
     }

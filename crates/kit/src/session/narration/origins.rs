@@ -41,7 +41,7 @@ impl Origins {
     }
 
     /// Whether a request began with other words than the learner gave it.
-    pub fn is_reworded(&self, step: u32, words: Option<&str>) -> bool {
+    pub(crate) fn is_reworded(&self, step: u32, words: Option<&str>) -> bool {
         self.requests.iter().any(|it| it.step == step && it.words.as_deref() != words)
     }
 

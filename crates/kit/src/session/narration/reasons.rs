@@ -19,13 +19,13 @@ mod weight {
     pub const FAULT: u8 = 5;
     pub const DUPLICATE: u8 = 5;
     pub const LOSS: u8 = 4;
-    pub const MAJOR_NOTE: u8 = 4;
-    pub const MINOR_NOTE: u8 = 3;
+    pub(crate) const MAJOR_NOTE: u8 = 4;
+    pub(crate) const MINOR_NOTE: u8 = 3;
     pub const REPLY: u8 = 3;
     pub const REQUEST: u8 = 1;
-    pub const DETAIL: u8 = 0;
+    pub(crate) const DETAIL: u8 = 0;
     /// Added in the step of the event that is being explained.
-    pub const SAME_STEP_BONUS: u8 = 2;
+    pub(crate) const SAME_STEP_BONUS: u8 = 2;
 }
 
 /// At most five events of a `chain` of causes ([`Session::why`]), or notes made on its way, in order. The acts from

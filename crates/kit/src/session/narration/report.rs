@@ -21,7 +21,6 @@ const FLAGS_MAX: usize = 12;
 
 /// Something that followed from an act.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct Consequence {
     /// When it happened.
@@ -35,7 +34,6 @@ pub struct Consequence {
 
 /// What there is to say of an act at one moment.
 #[derive(Clone, PartialEq, Debug, Default)]
-#[non_exhaustive]
 pub struct Report {
     /// The step of the act.
     pub step: u32,

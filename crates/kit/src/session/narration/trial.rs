@@ -57,7 +57,7 @@ impl Evidence {
         self.clients.iter().filter(move |(_, served)| *served == how).map(|(id, _)| *id)
     }
 
-    pub fn is_fresh_at(&self, now: Micros) -> bool {
+    pub(crate) fn is_fresh_at(&self, now: Micros) -> bool {
         (self.from..=self.from + Micros(self.span.0 / 2)).contains(&now)
     }
 }

@@ -92,12 +92,12 @@ impl Trials {
     }
 
     /// Whether the lesson can say why that is.
-    pub fn has_obstacle(&self) -> bool {
+    pub(crate) fn has_obstacle(&self) -> bool {
         self.is_stuck() && self.evidence.as_ref().is_some_and(|it| it.obstacle.is_some())
     }
 
     /// Adds to some sentences which clients the trial found unserved, and what stood in their way.
-    pub fn with_findings(&self, run: &Session, sentences: String, lang: Lang) -> String {
+    pub(crate) fn with_findings(&self, run: &Session, sentences: String, lang: Lang) -> String {
         let narrator = Narrator { run, lang };
         let Some(evidence) = &self.evidence else {
             return joined(sentences, self.is_absent.then(|| narrator.poor_link(Mention::Serious)).flatten(), lang);

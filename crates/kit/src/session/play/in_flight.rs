@@ -18,7 +18,6 @@ const NAMES_MAX: usize = 5;
 
 /// Messages in flight that say the same.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct FlightRow {
     /// What they say: "vote for me · term 2".

@@ -37,7 +37,6 @@ const BOTTOM: f64 = 1.0;
 
 /// The row of a node.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct NodeRow {
     pub node: NodeId,
@@ -48,7 +47,6 @@ pub struct NodeRow {
 
 /// The table of nodes at one moment.
 #[derive(Clone, PartialEq, Debug)]
-#[non_exhaustive]
 pub struct TableView {
     /// The heading of each column, and whether it is that of a log.
     pub headings: Vec<(String, bool)>,

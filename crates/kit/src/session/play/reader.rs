@@ -14,7 +14,6 @@ pub struct RunReader<'a>(&'a Session);
 
 /// A record without its content: see [`engine::sim::Record`].
 #[derive(Copy, Clone)]
-#[non_exhaustive]
 #[allow(missing_docs)]
 pub struct RecordHead {
     pub id: RecordId,

@@ -34,7 +34,6 @@ const ROUNDS_MAX: usize = 12;
 const FRACTION_LEFT_MIN: f64 = 0.1;
 
 /// How a run is watched.
-#[doc(hidden)]
 pub struct Viewing<'a> {
     /// Whether messages wait halfway to be caught.
     pub is_catching: bool,
@@ -47,7 +46,6 @@ pub struct Viewing<'a> {
 }
 
 /// The display's clock at reading speed.
-#[doc(hidden)]
 #[derive(Default)]
 pub struct ReadingClock {
     /// Virtual time that earlier frames did not use, in microseconds.

@@ -10,7 +10,6 @@ use engine::sim::{DiskFault, Input, Lie, LinkChange, LinkSettings, LinkTo, Micro
 const CUTS_MAX: usize = 3;
 
 /// The repairs of the faults on this stage of a run.
-#[doc(hidden)]
 pub fn remedies(run: &Session, staging: &Staging, lang: Lang) -> Vec<Remedy> {
     let nodes = staging.scene.nodes.iter().filter_map(|node| node_remedy(node, lang));
     let settings = link_setting_remedies(run, &staging.scene, lang);

@@ -87,7 +87,7 @@ impl<P: Protocol> StoredRun<P> {
     /// Whether a control run shows the same behaviour, in which case the stored run proves nothing. For a broken
     /// variant, the control has the same acts and the correct protocol. For any other run, it has no acts. A refutation
     /// that has faults has a second control: its own script without them.
-    pub fn shown_by_control<L: Taught<P = P>>(&self) -> bool {
+    pub(crate) fn shown_by_control<L: Taught<P = P>>(&self) -> bool {
         if !self.name.starts_with("variant.") {
             let is_refutation = self.name.starts_with("mistake.");
             return self.shown_by::<L>("3s end") || is_refutation && self.shown_without_faults::<L>();

@@ -104,7 +104,6 @@ impl Drive {
     }
 
     /// Like [`Self::begin`], but skips the costly lookahead for [`Self::asks`], which then stays false.
-    #[doc(hidden)]
     pub fn begin_unwatched(run: &Session) -> Option<Self> {
         let story = run.story();
         let step = story.iter().rposition(|step| step.reached.is_some());
@@ -153,7 +152,7 @@ impl Drive {
     }
 
     /// Called when the world is changed from outside: the lookahead is stale, and the change counts as an event.
-    pub fn look_again(&mut self) {
+    pub(crate) fn look_again(&mut self) {
         (self.ahead, self.near) = (None, None);
         self.event = self.event.map(|_| ALREADY_REACHED);
     }

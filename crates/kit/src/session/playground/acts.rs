@@ -115,7 +115,7 @@ impl Acts {
     }
 
     /// Whether all are suggested ones, and none was repeated.
-    pub fn are_as_suggested(&self) -> bool {
+    pub(crate) fn are_as_suggested(&self) -> bool {
         let is_unrepeated = |press: &Press| {
             let all = self.presses.iter();
             all.filter(|it| it.suggestion == press.suggestion).count() == 1
@@ -124,13 +124,13 @@ impl Acts {
     }
 
     /// The last press, except those that wait for a message: their input comes long after the button was pressed.
-    pub fn last_press(&self, setup: &Setup) -> Option<Press> {
+    pub(crate) fn last_press(&self, setup: &Setup) -> Option<Press> {
         let mut all = self.presses.iter().copied();
         all.rfind(|press| !setup.moves(press.suggestion).catches)
     }
 
     /// The first optional press, if it came after all other suggestions, once their outcomes could be read.
-    pub fn press_after_outcomes(&self, setup: &Setup) -> Option<Press> {
+    pub(crate) fn press_after_outcomes(&self, setup: &Setup) -> Option<Press> {
         let plan = setup.plan();
         let index = self.presses.iter().position(|it| plan.suggestions[it.suggestion].is_optional)?;
         let (press, required) = (self.presses[index], plan.suggestions.iter().filter(|it| !it.is_optional).count());
@@ -142,7 +142,7 @@ impl Acts {
 
     /// Two times: the *rest*, at which playback pauses after the last act, and the *horizon*, at which the outcomes are
     /// final. They differ while a required suggestion is still to come.
-    pub fn rest_and_horizon(&self, setup: &Setup) -> Option<(Micros, Micros)> {
+    pub(crate) fn rest_and_horizon(&self, setup: &Setup) -> Option<(Micros, Micros)> {
         let (last, settles_in) = (self.all.last()?, setup.plan().settles_in);
         let horizon = last.entry.at + settles_in;
         let Some(press) = last.part_of.and(self.last_press(setup)) else {

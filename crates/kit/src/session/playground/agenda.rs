@@ -82,7 +82,7 @@ impl Agenda {
 
     /// About how many seconds it takes to watch a run up to a time, at the speed at which labels can be read. It
     /// plays a copy of the run frame by frame, and counts the frames.
-    pub fn reading_s(mut self, setup: &Setup, run: &Session, end: Micros) -> f64 {
+    pub(crate) fn reading_s(mut self, setup: &Setup, run: &Session, end: Micros) -> f64 {
         let (mut ahead, mut clock, mut frames) = (run.fork(), ReadingClock::default(), 0);
         let script = &run.branch().script;
         ahead.plan(&script.0[script.count_before(run.state.at.steps)..]);

@@ -102,7 +102,7 @@ impl Comparison {
 
     /// Plays copies of both sides on from the last comparison, until that is done or it is `time_to_stop`. Returns whether
     /// it is done.
-    pub fn look_ahead(
+    pub(crate) fn look_ahead(
         &mut self,
         setup: &Setup,
         (side, run, acts): (Side, &Session, &Acts),

@@ -17,7 +17,6 @@ mod view;
 pub use crate::session::lesson::playground::{
     Move, Outcome, PLAYGROUND_SEED, Played, Playground, Promise, Safeguard, Sentence,
 };
-#[doc(hidden)]
 pub use {
     answer::AnswerView,
     player::{Player, Tick},

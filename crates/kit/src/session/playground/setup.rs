@@ -50,13 +50,13 @@ impl Setup {
     }
 
     /// Whether a required suggestion follows this one.
-    pub fn goes_on_after(&self, suggestion: usize) -> bool {
+    pub(crate) fn goes_on_after(&self, suggestion: usize) -> bool {
         let next = self.plan().suggestions.get(suggestion + 1);
         next.is_some_and(|next| !next.is_optional)
     }
 
     /// The side whose prepared start is a prefix of this run, if any.
-    pub fn side_of(&self, run: &Session) -> Option<Side> {
+    pub(crate) fn side_of(&self, run: &Session) -> Option<Side> {
         Side::BOTH.into_iter().find(|side| {
             let start = &self.starts[*side];
             let (branch, steps) = (run.branch(), start.state.at.steps);

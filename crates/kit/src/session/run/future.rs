@@ -32,7 +32,7 @@ pub(crate) struct Future {
 
 impl Future {
     /// Starts at the time `at`, or at the run's present if that is earlier. The branch's remaining acts still happen.
-    pub fn of_branch(run: &Session, at: Micros) -> Self {
+    pub(crate) fn of_branch(run: &Session, at: Micros) -> Self {
         let mut copy = run.fork();
         if at < copy.now {
             copy.take_back(run.steps_at(at), at);

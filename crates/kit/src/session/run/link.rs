@@ -215,7 +215,6 @@ impl Shared {
 }
 
 /// Splits a link into a plain link to its run, and the extra bytes after the run: see [`crate::session::Supplied`].
-#[doc(hidden)]
 pub fn split_link(link: &str) -> Result<(String, Vec<u8>), LinkError> {
     let (shared, appendix) = Shared::read_with_appendix(link)?;
     Ok((shared.to_link(&[])?, appendix))
@@ -231,7 +230,6 @@ pub fn seal_link(plain: &[u8]) -> String {
 }
 
 /// The inverse of [`seal_link`].
-#[doc(hidden)]
 pub fn unseal_link(text: &str) -> Result<Vec<u8>, LinkError> {
     let text = text.trim();
     if text.len() > LINK_CHARS_MAX {

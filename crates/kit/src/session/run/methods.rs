@@ -464,7 +464,7 @@ impl Session {
     }
 
     /// Makes [`Session::advance`] stop where the story comes to a step, or not.
-    pub fn set_story_stops(&mut self, on: bool) {
+    pub(crate) fn set_story_stops(&mut self, on: bool) {
         self.story_stops = on;
     }
 

@@ -143,12 +143,12 @@ impl Mirror {
     }
 
     /// Removes and returns the acts that were not possible in the copy.
-    pub fn take_refused(&mut self) -> Vec<Entry> {
+    pub(crate) fn take_refused(&mut self) -> Vec<Entry> {
         core::mem::take(&mut self.refused)
     }
 
     /// Gives up on the acts whose message has not come. Removes and returns them, after the refused acts.
-    pub fn take_missing(&mut self) -> Vec<Entry> {
+    pub(crate) fn take_missing(&mut self) -> Vec<Entry> {
         let left = self.pending.drain(..).map(|pending| pending.entry);
         self.refused.drain(..).chain(left).collect()
     }

@@ -24,7 +24,6 @@ impl Scouted {
 
 /// The first runs of a failure search, in which nothing was violated.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[non_exhaustive]
 pub struct Cleared {
     /// How many.
     pub runs: u32,

@@ -100,13 +100,13 @@ impl Start {
     }
 
     /// See [`late_plan::add_late_messages`].
-    pub fn add_late_messages(&self, plan: &mut Plan, seed: u64, wipes_max: u64) -> Micros {
+    pub(crate) fn add_late_messages(&self, plan: &mut Plan, seed: u64, wipes_max: u64) -> Micros {
         let options = late_plan::Options { seed, setting: &self.setting(), now: self.now, wipes_max };
         late_plan::add_late_messages(plan, self.moment.rehearsal(), &options)
     }
 
     /// [`Self::plan`] without late messages.
-    pub fn usual_plan(&self, seed: u64, disk_faults: &[DiskFault]) -> Plan {
+    pub(crate) fn usual_plan(&self, seed: u64, disk_faults: &[DiskFault]) -> Plan {
         let setting = self.setting();
         let mut plan = plan(seed, &setting);
         plan.acts.extend(self.repairs(plan.quiet_from));
@@ -195,7 +195,7 @@ impl Start {
 
     /// Runs a plan. Recovery can take longer than the lesson's pace suggests, for example when many clients are
     /// queuing, so the correct protocol gets much more time before its *eventually* counts as violated.
-    pub fn attempt_plan(&self, plan: &Plan) -> Attempt {
+    pub(crate) fn attempt_plan(&self, plan: &Plan) -> Attempt {
         let attempt = self.moment.attempt(&plan.acts, plan.until, None);
         let is_overdue = (attempt.broke.as_ref()).is_some_and(|broke| broke.kind == Kind::Eventually);
         if !is_overdue || !self.is_correct() {

@@ -50,7 +50,7 @@ impl Clone for State {
 
 impl State {
     /// A copy for looking ahead in the story. It has no verdicts, since the monitors take much of a step's time.
-    pub fn unmonitored(&self) -> Self {
+    pub(crate) fn unmonitored(&self) -> Self {
         let mut state = self.clone();
         state.world.drop_monitors();
         state
@@ -110,7 +110,7 @@ impl State {
     }
 
     /// Whether the run has come to its end, however much is left to happen.
-    pub fn is_at_limit(&self) -> bool {
+    pub(crate) fn is_at_limit(&self) -> bool {
         self.at.steps >= STEPS_MAX || self.work() + u64::from(self.at.requests) * self.request_work >= WORK_MAX
     }
 
@@ -122,7 +122,7 @@ impl State {
 
 impl Position {
     /// Remembers the first wipe and the first lost write. It is called after every step, so a new loss is of this step.
-    pub fn note_loss(&mut self, DataLoss { node, record, is_wipe, .. }: DataLoss) {
+    pub(crate) fn note_loss(&mut self, DataLoss { node, record, is_wipe, .. }: DataLoss) {
         let first = if is_wipe { &mut self.first_wipe } else { &mut self.first_lost_write };
         first.get_or_insert((Mark { step: self.steps, at: self.now, record }, node));
     }

@@ -132,7 +132,7 @@ impl dyn Trace {
     }
 
     /// The number of the first record later than `at`.
-    pub fn first_after(&self, at: Micros) -> u32 {
+    pub(crate) fn first_after(&self, at: Micros) -> u32 {
         let (mut low, mut high) = (0, self.len());
         while low < high {
             let middle = low + (high - low) / 2;
@@ -148,7 +148,7 @@ impl dyn Trace {
         (self as &dyn Any).downcast_ref().expect(EXPECT_OWN_LESSON)
     }
 
-    pub fn typed_mut<L: Taught>(&mut self) -> &mut Typed<L> {
+    pub(crate) fn typed_mut<L: Taught>(&mut self) -> &mut Typed<L> {
         (self as &mut dyn Any).downcast_mut().expect(EXPECT_OWN_LESSON)
     }
 }

@@ -26,7 +26,7 @@ pub(crate) struct Group {
 
 impl Group {
     /// `None` if the note is no enum.
-    pub fn of_note(note: &impl Serialize) -> Option<Self> {
+    pub(crate) fn of_note(note: &impl Serialize) -> Option<Self> {
         match note.serialize(Serializer) {
             Ok(Value::Group(group)) if group.variant.is_some() => Some(group),
             _ => None,
@@ -46,7 +46,7 @@ impl Group {
         kind
     }
 
-    pub fn of_variant(name: &'static str, variant: &'static str) -> Self {
+    pub(crate) fn of_variant(name: &'static str, variant: &'static str) -> Self {
         Self { variant: Some((name, variant)), items: Vec::new() }
     }
 

@@ -61,7 +61,7 @@ pub(crate) struct Flight {
 
 impl Flight {
     /// The time at the middle of its `leg`, the part of its journey that is now scheduled.
-    pub fn halfway_at(&self) -> Micros {
+    pub(crate) fn halfway_at(&self) -> Micros {
         Micros(self.leg.from_at.0.midpoint(self.leg.until_at.0))
     }
 

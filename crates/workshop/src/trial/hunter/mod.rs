@@ -30,7 +30,7 @@ use engine::explore::Planned;
 use engine::sim::{Input, MessageFault, MessageId, Micros, NodeFault, NodeId, Payload, Random, Record, What, World};
 
 /// The delay of every message in the short runs, whose hunters script the requests too.
-pub const HOP: Micros = Micros::from_ms(1);
+pub(crate) const HOP: Micros = Micros::from_ms(1);
 /// In a short run, how long the first request waits for the servers' first messages.
 const OPENING: Micros = Micros::from_ms(60);
 /// A request that is made so long after an answer was sent does not overlap the one that was answered.
@@ -115,7 +115,7 @@ pub struct Step<'a> {
 
 impl<'a> Step<'a> {
     /// One microsecond after this step, when faults in response to it take effect.
-    pub fn next_moment(&self) -> Micros {
+    pub(crate) fn next_moment(&self) -> Micros {
         self.world.now() + Micros(1)
     }
 
@@ -174,7 +174,7 @@ impl<'a> Step<'a> {
     }
 
     /// The server that answered a client.
-    pub fn answerer(&self) -> Option<NodeId> {
+    pub(crate) fn answerer(&self) -> Option<NodeId> {
         self.records.iter().find_map(|record| match &record.what {
             What::Sent { from, payload, .. } if matches!(**payload, Message::Answer(..)) => Some(*from),
             _ => None,

@@ -7,9 +7,15 @@
 
 mod stories;
 
-pub use stories::{
-    ANY, FIGURE_8, LATE_APPEND, LATE_VOTE, LEFTOVERS, LONG_LOG, LONG_TAIL, MINORITY, OVERWRITTEN, SHORTENED, Story,
-};
+pub(crate) use stories::LATE_APPEND;
+pub(crate) use stories::LATE_VOTE;
+pub(crate) use stories::LEFTOVERS;
+pub(crate) use stories::LONG_LOG;
+pub(crate) use stories::LONG_TAIL;
+pub(crate) use stories::MINORITY;
+pub(crate) use stories::OVERWRITTEN;
+pub(crate) use stories::SHORTENED;
+pub use stories::{ANY, FIGURE_8, Story};
 
 use super::{Hunter, Step, duplicate_and_hold};
 use engine::explore::Planned;

@@ -94,51 +94,51 @@ pub static FIGURE_8: Story = Story { servers: 3, stale: Some(Stale::Replies), re
 
 /// Entries that a minority has stored are overwritten. Then A hears that C has them.
 #[rustfmt::skip]
-pub static OVERWRITTEN: Story = Story { servers: 5, stale: Some(Stale::Replies), reigns: &[
+pub(crate) static OVERWRITTEN: Story = Story { servers: 5, stale: Some(Stale::Replies), reigns: &[
     reign(A, NOBODY, C, 3), reign(B, D | E, A | C | D | E, 1).pausing(A),
     reign(A, D | E, D, 3), reign(B, C | E, C | E, 3),
 ] };
 
 /// C learns of a commit together with entries that will be overwritten.
 #[rustfmt::skip]
-pub static MINORITY: Story = Story { servers: 5, stale: None, reigns: &[
+pub(crate) static MINORITY: Story = Story { servers: 5, stale: None, reigns: &[
     reign(A, NOBODY, B | D, 2), reign(A, NOBODY, NOBODY, 2), reign(A, NOBODY, C, 0), reign(B, D | E, D | E, 3),
 ] };
 
 /// A returns with entries that nobody else has, to a leader that has nothing to send.
 #[rustfmt::skip]
-pub static LEFTOVERS: Story = Story { servers: 3, stale: None, reigns: &[
+pub(crate) static LEFTOVERS: Story = Story { servers: 3, stale: None, reigns: &[
     reign(A, NOBODY, B | C, 2), reign(A, NOBODY, NOBODY, 2).pausing(B),
     reign(B, C, A | C, 0), reign(B, NOBODY, C, 3), reign(B, NOBODY, A | C, 0),
 ] };
 
 /// A returns with entries that nobody else has, at the end of a log that one message may not cover.
 #[rustfmt::skip]
-pub static LONG_LOG: Story = Story { servers: 3, stale: None, reigns: &[
+pub(crate) static LONG_LOG: Story = Story { servers: 3, stale: None, reigns: &[
     reign(A, NOBODY, B | C, 10), reign(A, NOBODY, NOBODY, 2), reign(B, C, C, 3), reign(C, B, A | B, 1),
 ] };
 
 /// C returns with entries that nobody else has, at the end of a long log. It refuses a message of A's former term, and
 /// that may make A send its log again from the start.
 #[rustfmt::skip]
-pub static LONG_TAIL: Story = Story { servers: 3, stale: Some(Stale::FirstAppend), reigns: &[
+pub(crate) static LONG_TAIL: Story = Story { servers: 3, stale: Some(Stale::FirstAppend), reigns: &[
     reign(A, NOBODY, B | C, 10), reign(C, B, NOBODY, 3), reign(B, A, A, 3), reign(A, B, B, 1), reign(A, NOBODY, C, 1),
 ] };
 
 /// C gets an old message after entries were committed with its help, and then votes.
 #[rustfmt::skip]
-pub static LATE_APPEND: Story = Story { servers: 3, stale: Some(Stale::Appends), reigns: &[
+pub(crate) static LATE_APPEND: Story = Story { servers: 3, stale: Some(Stale::Appends), reigns: &[
     reign(A, NOBODY, C, 3), reign(B, C, C, 3),
 ] };
 
 /// A stands for the term that B has won, and gets the votes of its first election again.
 #[rustfmt::skip]
-pub static LATE_VOTE: Story = Story { servers: 3, stale: Some(Stale::Votes), reigns: &[
+pub(crate) static LATE_VOTE: Story = Story { servers: 3, stale: Some(Stale::Votes), reigns: &[
     reign(A, NOBODY, B | C, 1), reign(B, C, C, 2), reign(A, C, C, 2),
 ] };
 
 /// C's entries are overwritten by fewer, and it never restarts. Then B must not count C for the indexes that it once had.
 #[rustfmt::skip]
-pub static SHORTENED: Story = Story { servers: 5, stale: None, reigns: &[
+pub(crate) static SHORTENED: Story = Story { servers: 5, stale: None, reigns: &[
     reign(A, NOBODY, C, 3), reign(B, D | E, C, 1).pausing(C), reign(B, NOBODY, D, 2), reign(C, A | E, A | E, 3),
 ] };
