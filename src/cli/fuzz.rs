@@ -126,6 +126,10 @@ fn jobs(args: &FuzzArgs) -> Result<Vec<Job>, Failure> {
             }
         }
     }
+    // The options give every job the same edition.
+    if let Some(job) = jobs.first() {
+        select::warn_of_old_edition(job.entry, &job.params);
+    }
     Ok(jobs)
 }
 

@@ -250,6 +250,7 @@ pub(super) fn history(session: &Session) -> Value {
 
 /// The script of the run up to the present moment, with its exact steps.
 pub(super) fn script(session: &Session) -> String {
-    let text = ScriptText::of(&session.script(), Some(session.status().now));
+    let mut text = ScriptText::of(&session.script(), Some(session.status().now));
+    text.has_old_timers = session.has_old_timers();
     print(&text, &NamesOf(session))
 }

@@ -49,6 +49,7 @@ pub(super) fn run(args: &RunArgs, output: &mut Output) -> Result<Outcome, Failur
         (None, None) if args.link.is_some() => !session.status().at_limit,
         (None, until) => go_to(session.as_mut(), until.unwrap_or(UNTIL_DEFAULT)),
     };
+    session.old_rules_warnings(lang()).iter().for_each(|warning| warn(warning));
     report(session.as_ref(), args, output)?;
     let violated = |view: &PropertyView| matches!(view.verdict, Verdict::Violated(..));
     let status = session.status();

@@ -62,6 +62,13 @@ pub(super) fn params(entry: &Entry, choices: &Choices) -> Result<Params, Failure
     apply_choices(entry, Params::defaults(entry.params), named, choices)
 }
 
+/// For a search. A single run has [`crate::session::Session::old_rules_warnings`].
+pub(super) fn warn_of_old_edition(entry: &Entry, params: &Params) {
+    if let Some(warning) = params.old_edition_warning(entry.params, lang()) {
+        super::warn(&warning);
+    }
+}
+
 /// The settings of [`Entry::fuzzed`] with the chosen parameters on top, without duplicates.
 pub(super) fn fuzzed(entry: &Entry, choices: &Choices) -> Result<Vec<Params>, Failure> {
     let named = [("nodes", &choices.nodes), ("variant", &choices.variant)];

@@ -128,9 +128,15 @@ impl Compared {
 
     /// The runs at their beginning.
     pub fn begin(&self, seed: u64) -> SideBySide {
-        let open = |(opening, params): &(&Opening, Params)| (opening.open)(params.clone(), seed);
+        let open = |(opening, params): &(&Opening, Params)| {
+            let mut run = (opening.open)(params.clone(), seed).expect("these settings were checked");
+            // Only the run of an old link itself keeps its timers.
+            if seed == self.seed && params.has_old_timers() {
+                run.keep_old_timers();
+            }
+            run
+        };
         let runs = self.sides.iter().map(open);
-        let runs = runs.map(|run| run.expect("these settings were checked"));
         SideBySide::new(runs.collect(), self.acts.clone())
     }
 }

@@ -120,6 +120,8 @@ tables! {
     violation_back: "Back a second", "退回一秒";
     violation_share: "Share this", "分享这一刻";
     violation_stop: "Stop when a property breaks", "性质被违反时暂停";
+    has_old_rules: "Runs with old rules, which have since been corrected", "采用旧规则运行，这些规则后来已经修正";
+    use_corrected: "Start again with the corrected rules", "用修正后的规则重新开始";
     rule_is_built: "Runs with a rule from the tab “Build”", "采用“搭规则”一栏中选出的规则";
     variant_is_broken: "Broken on purpose: {0}", "故意出错：{0}";
     nothing_interesting: "Nothing important will happen by itself. Send a request, or cause or repair a fault.",

@@ -18,7 +18,7 @@ pub use replay::{Marked, Replay, Simulation, reader};
 pub use step::{Outcome, View};
 
 use kit::entry::Opening;
-use kit::session::{Params, Shared};
+use kit::session::Params;
 
 /// A lesson's practice, without its types. [`kinds!`] defines it.
 pub struct Practice {
@@ -48,8 +48,8 @@ impl Practice {
 
     /// Replays a stored link up to its moment.
     pub fn replay(&self, link: &str) -> Option<Box<dyn Simulation>> {
-        let shared = Shared::decode(link).ok()?;
-        let mut run = (self.start)(&shared.params.checked(self.lesson.params).ok()?, shared.seed);
+        let shared = self.lesson.link_format.read(link).ok()?;
+        let mut run = (self.start)(&shared.params, shared.seed);
         for step in 0..shared.step {
             run.step(shared.script.at_step(step));
         }

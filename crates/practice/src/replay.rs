@@ -92,7 +92,7 @@ pub struct Replay<L: Taught> {
 impl<L: Taught> Replay<L> {
     /// A run before its first step.
     pub fn new(params: &Params, seed: u64, readers: &'static [Reader<L::P>]) -> Self {
-        let world = World::new(L::protocol(params), L::config(params, seed));
+        let world = kit::session::new_world::<L>(L::protocol(params), params, seed);
         Self { before: world.clone(), world, last_act: None, trace: Vec::new(), last_step: 0, readers }
     }
 

@@ -20,7 +20,6 @@ pub struct Played<L: Taught> {
 pub fn played<L: Taught>(settings: &[Setting], seed: u64, script: &str) -> Played<L> {
     let params = Params::defaults(L::PARAMS).with_each(L::PARAMS, settings);
     let params = params.expect("the lesson has these settings");
-    let mut world = World::new(L::protocol(&params), L::config(&params, seed));
     let run = Session::new::<L>(params, seed);
     let mut run = run.expect("the settings are allowed").started();
     run.set_questions(false);
@@ -28,6 +27,7 @@ pub fn played<L: Taught>(settings: &[Setting], seed: u64, script: &str) -> Playe
     let script = parse(&script.replace("; ", "\n"), &NamesOf(&run));
     play(&mut run, &script.expect("the script is well formed")).expect("the script plays");
     // A run keeps its types to itself, so a world of the test's own takes the same steps.
+    let mut world = kit::session::new_world::<L>(L::protocol(run.params()), run.params(), seed);
     let (script, mut records) = (run.script(), Vec::new());
     for step in 0..run.status().step {
         match script.0.iter().find(|entry| entry.step == step) {

@@ -3,7 +3,7 @@
 use crate::assignment::Assignment;
 use crate::program::{Program, clean_source};
 use crate::stage;
-use kit::session::{LinkError, Origin, Session, lesson_of, split_link};
+use kit::session::{LinkError, LinkFormat, Session, Shared, split_link};
 
 /// What follows the run in a link.
 pub(crate) fn appendix(program: &Program) -> Vec<u8> {
@@ -25,26 +25,20 @@ pub struct CodeLink {
     pub is_same_language: bool,
     /// Whether it was made with release 0.1.1, in whose language it plays.
     pub is_released: bool,
-    run: String,
-    origin: Origin,
+    run: Shared,
 }
 
 impl CodeLink {
     /// Reads the value of `run=`.
     pub fn read(link: &str) -> Result<Self, LinkError> {
         let (run, appendix) = split_link(link)?;
-        let lesson = lesson_of(&run)?;
-        if lesson != crate::ID {
-            return Err(LinkError::OtherLesson(lesson));
-        }
+        let run = LinkFormat::of::<stage::Bench>().read(&run)?;
         let (language, source) = appendix.split_first_chunk().ok_or(LinkError::Refused)?;
         let source = str::from_utf8(source).ok().and_then(|text| clean_source(text).ok());
-        let mut origin = Origin::of(&run)?;
-        origin.params = origin.params.checked(&stage::PARAMS).map_err(|_| LinkError::Refused)?;
         let language = u32::from_le_bytes(*language);
         let is_released = language == python::released_language();
-        let assignment = stage::listed(&origin.params);
-        if stage::servers(&origin.params).is_some_and(|count| assignment.on(count).is_none()) {
+        let assignment = stage::listed(&run.params);
+        if stage::servers(&run.params).is_some_and(|count| assignment.on(count).is_none()) {
             return Err(LinkError::Refused);
         }
         Ok(Self {
@@ -53,17 +47,16 @@ impl CodeLink {
             is_same_language: is_released || language == python::language(),
             is_released,
             run,
-            origin,
         })
     }
 
     /// Its run before the first step, given its compiled source. [`Session::replay`] takes it to the shared moment.
     pub fn load(&self, program: &Program) -> Result<Box<Session>, LinkError> {
-        let Origin { params, seed, .. } = &self.origin;
+        let Shared { params, seed, .. } = &self.run;
         let released = self.is_released.then(|| program.released()).flatten();
         let program = released.as_ref().unwrap_or(program);
         let mut run = stage::begin(params.clone(), program, *seed);
-        run.follow_link(&self.run)?;
+        run.follow(self.run.clone());
         Ok(Box::new(run))
     }
 }

@@ -8,10 +8,10 @@ use super::backdrop::{BASELINE, label};
 use super::outlook::stored;
 use super::properties::ring_now;
 use super::view::tint;
+use crate::protocol::placement::Scheme;
 use crate::protocol::{Key, View, node_label};
 use core::ops::RangeInclusive;
 use engine::i18n::{Lang, say};
-use engine::protocols::variants::Variants;
 use engine::sim::{NodeId, World};
 use kit::key_of;
 use kit::scene::{Align, Area, Bar, Mark, Point, Subject, Tint};
@@ -74,7 +74,7 @@ pub fn range_of(world: &World<Ch>, id: NodeId) -> String {
 pub fn marks(world: &World<Ch>, lang: Lang) -> Vec<Mark> {
     let (config, stored) = (world.protocol(), stored(world));
     let ranges = ring_now(world).cloned().unwrap_or_default();
-    let ring = View::new(&Ch { variants: Variants::NONE, ..config.clone() }, ranges.members.clone());
+    let ring = View::new(&Ch { scheme: Scheme::Ring, ..config.clone() }, ranges.members.clone());
     let title = |y: f64, text| Mark::label((LEFT, y + BASELINE), Align::Start, text, Tint::NEUTRAL);
     let mut marks = vec![
         title(RANGE_TITLE_Y, say!(lang, "Owner of each key, by range", "按范围划分时，各键所在的节点")),

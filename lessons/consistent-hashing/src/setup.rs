@@ -208,6 +208,9 @@ impl Lesson for HashingLesson {
             ..base
         }
     }
+    fn always_had_right_timers(params: &Params) -> bool {
+        !params.edition(&PARAMS).is_before(3)
+    }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         let Micros(mean) = params.ms(&PARAMS, "latency_ms");
         let latency = Latency::Uniform(Micros(mean / 2), Micros(mean + mean / 2));

@@ -190,8 +190,8 @@ pub static PARAMS: [Param; 20] = [
     param!("rule", built of RULES),
     param!(edition, newest: 3,
         help: (
-            "In edition 1, the backup can miss orders after a failover, and a standby can take a restore. In editions 1 and 2, timers can run out too early if a slow node's clock changes its rate.",
-            "在第 1 版中，故障切换之后备份可能漏掉订单，备库也可能接受恢复。在第 1、2 版中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。",
+            "In edition 1, the backup can miss orders after a failover, and a standby can take a restore. Editions 1 and 2 run the first edition of Raft, and in their links timers can run out too early if a slow node's clock changes its rate.",
+            "在第 1 版中，故障切换之后备份可能漏掉订单，备库也可能接受恢复。第 1、2 版使用 Raft 的第 1 版；在它们的链接中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。",
         )),
 ];
 
@@ -242,6 +242,9 @@ impl Lesson for This {
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
             edition: params.edition(&PARAMS),
         }
+    }
+    fn always_had_right_timers(params: &Params) -> bool {
+        !params.edition(&PARAMS).is_before(3)
     }
     fn config(_: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, Micros::from_ms(10))

@@ -315,6 +315,9 @@ impl Lesson for HeartbeatLesson {
             _ => true,
         }
     }
+    fn always_had_right_timers(params: &Params) -> bool {
+        swim(params).is_some() || !params.edition(&PARAMS).is_first()
+    }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         let chosen = params.of(&PARAMS);
         let mean = chosen.ms("latency_ms");

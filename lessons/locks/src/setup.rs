@@ -144,8 +144,8 @@ static PARAMS: [Param; 14] = [
     param!("rule", built of RULES),
     param!(edition, newest: 3,
         help: (
-            "In edition 1, the queue's service recognises a repeated create, which ZooKeeper does not. In editions 1 and 2, timers can run out too early if a slow node's clock changes its rate.",
-            "在第 1 版中，队列的锁服务认得出重复的创建请求，ZooKeeper 则不会。在第 1、2 版中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。",
+            "In edition 1, the queue's service recognises a repeated create, which ZooKeeper does not. In links of editions 1 and 2, timers can run out too early if a slow node's clock changes its rate.",
+            "在第 1 版中，队列的锁服务认得出重复的创建请求，ZooKeeper 则不会。在第 1、2 版的链接中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。",
         )),
 ];
 
@@ -197,6 +197,9 @@ impl Lesson for This {
             edition: params.edition(&PARAMS),
             ..usual
         }
+    }
+    fn always_had_right_timers(params: &Params) -> bool {
+        !params.edition(&PARAMS).is_before(3)
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))

@@ -263,6 +263,9 @@ impl Lesson for MonitoringLesson {
             _ => true,
         }
     }
+    fn always_had_right_timers(params: &Params) -> bool {
+        !params.edition(&PARAMS).is_first()
+    }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }

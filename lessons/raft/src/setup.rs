@@ -339,6 +339,9 @@ impl Lesson for RaftLesson {
             ..Raft::new(chosen.count("nodes"), chosen.count("clients"))
         }
     }
+    fn always_had_right_timers(params: &Params) -> bool {
+        !params.edition(&PARAMS).is_first()
+    }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }

@@ -147,6 +147,9 @@ impl Lesson for RetryLesson {
             edition: params.edition(&PARAMS),
         }
     }
+    fn always_had_right_timers(params: &Params) -> bool {
+        !params.edition(&PARAMS).is_before(3)
+    }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         let Micros(mean) = params.ms(&PARAMS, "latency_ms");
         let latency = Latency::Uniform(Micros(mean - mean / 4), Micros(mean + mean / 4));

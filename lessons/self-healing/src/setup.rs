@@ -255,6 +255,9 @@ impl Lesson for This {
             edition: params.edition(&PARAMS),
         }
     }
+    fn always_had_right_timers(params: &Params) -> bool {
+        !params.edition(&PARAMS).is_first()
+    }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, delays(params, 1))
     }

@@ -23,6 +23,7 @@ pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
     let entry = select::lesson(&args.what)?;
     refuse_model_options(args)?;
     let params = select::params(entry, &args.choices)?;
+    select::warn_of_old_edition(entry, &params);
     refuse_impossible_faults(entry, &params, args)?;
     let seed = args.seed.unwrap_or(SEED);
     let request = ExploreAsk {

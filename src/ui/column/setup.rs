@@ -109,8 +109,8 @@ fn fields(props: &Props, draft: &Draft, set: &Callback<Draft>, lang: Lang) -> Ht
             return value != 0;
         }
         if spec.key == EDITION {
-            // Only an old link selects an earlier edition. The field then lets the reader switch to the current one.
-            return props.params.get(props.specs.0, EDITION) != spec.default;
+            // The form begins a new run, which has the newest edition.
+            return false;
         }
         // The variant's field stays even if its value has no effect, so that the reader can reset it.
         spec.key == VARIANT || is_offered(props, &draft.params, spec, value)
@@ -153,7 +153,7 @@ fn is_withheld(props: &Props, params: &Params, value: i64) -> Option<bool> {
 
 impl Draft {
     fn of(props: &Props) -> Self {
-        Self { params: props.params.clone(), seed: props.seed.to_string(), refused: None }
+        Self { params: props.params.corrected(props.specs.0), seed: props.seed.to_string(), refused: None }
     }
 
     /// This draft with one parameter changed, or marked as refused.

@@ -70,8 +70,11 @@ pub fn choices(specs: Specs) -> Option<&'static [Choice]> {
 
 fn variant(lang: Lang, props: &Props, choice: &Choice) -> Html {
     let strings = Strings::of(lang);
-    let running = props.params.get(props.specs.0, VARIANT) == choice.value;
-    let changed = props.params.with(props.specs.0, VARIANT, choice.value);
+    let specs = props.specs.0;
+    // A run with old rules is not the correct protocol.
+    let corrected = props.params.corrected(specs);
+    let running = props.params.get(specs, VARIANT) == choice.value && (choice.value != 0 || corrected == props.params);
+    let changed = corrected.with(specs, VARIANT, choice.value);
     let run = changed.ok().filter(|_| !running).map(|params| {
         let seed = props.seed;
         let on_click = props.on.reform(move |_: MouseEvent| Command::RestartWith { params: params.clone(), seed });

@@ -69,6 +69,9 @@ pub fn caption(run: &Session, lang: Lang) -> String {
     if let Some(variant) = run.params().broken_variant(run.param_specs()) {
         parts.push(fill(strings.actions().variant_is_broken, &[variant.label.get(lang)]));
     }
+    if !run.old_rules_warnings(lang).is_empty() {
+        parts.push(strings.actions().has_old_rules.to_owned());
+    }
     parts.join(SEPARATOR)
 }
 

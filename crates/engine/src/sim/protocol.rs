@@ -100,12 +100,4 @@ pub trait Protocol: Clone + Debug + 'static {
         let _ = (role, nodes);
         None
     }
-
-    /// Whether a change of drift leaves a slow node's delay as it is. Otherwise that delay is rescaled with the node's
-    /// armed timers, which then fire too early or too late once the node is no longer slow.
-    ///
-    /// Return true, unless recorded runs must keep their digests.
-    fn separates_slowness_from_drift(&self) -> bool {
-        false
-    }
 }

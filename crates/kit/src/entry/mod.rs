@@ -15,7 +15,8 @@ pub use glimpse::{first_run, living_run};
 use crate::session::experiment::Experiment;
 use crate::session::{
     About, Breakage, Choice, ExploreAsk, ExploreOutcome, HuntAsk, HuntProgress, HuntReport, Linearity, LinkError,
-    Param, ParamError, Params, PropertyView, Session, Taught, Track, Unjudged, VARIANT, explore_link, hunt, linearity,
+    LinkFormat, Param, ParamError, Params, PropertyView, Session, Taught, Track, Unjudged, VARIANT, explore_link, hunt,
+    linearity,
 };
 #[cfg(not(target_arch = "wasm32"))]
 use crate::session::{FuzzOutcome, Minimised, StoredRun, Task, explore_on, fuzz, fuzz_disks, minimise};
@@ -44,6 +45,8 @@ pub struct Opening {
     pub snapshot_at: (Micros, Micros),
     /// Whether a parameter's value applies, given the other parameters: see [`Lesson::offers`].
     pub offers: fn(&Params, &str, i64) -> bool,
+    /// Reads and writes its links.
+    pub link_format: &'static LinkFormat,
     /// Starts a run with these parameters (checked) and this seed: at time zero, nodes started.
     pub open: fn(Params, u64) -> Result<Box<Session>, ParamError>,
     /// Opens the run of a link (the value of `run=`), at the moment at which it was shared.
@@ -216,6 +219,7 @@ impl Opening {
             about: L::ABOUT,
             params: L::PARAMS,
             snapshot_at: L::SNAPSHOT_AT,
+            link_format: LinkFormat::of::<L>(),
             tracks: || L::TRACKS,
             offers: |params, key, value| L::offers(params, key, value),
             open: |params, seed| Ok(Box::new(Session::new::<L>(params, seed)?.started())),

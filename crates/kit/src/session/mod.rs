@@ -86,6 +86,7 @@ pub use run::link::Shared;
 pub use run::link::{
     LINK_CHARS_MAX, Origin, fetch_links, has_links, lesson_of, script_of, seal_link, split_link, unseal_link,
 };
+pub use run::link_format::LinkFormat;
 pub use run::session::{BRANCHES_MAX, Session};
 pub use run::typed::Supplied;
 pub use search::explore::explore_on;
@@ -100,3 +101,4 @@ pub use view::cut::{Crossing, Cut, CutMove};
 pub use view::fault_labels::mean_latency;
 pub use view::fault_labels::short;
 pub use view::filter::{News, Sieve, Sort};
+pub use world::monitored::new_world;

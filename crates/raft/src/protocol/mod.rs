@@ -377,10 +377,6 @@ impl Protocol for Raft {
         });
         leaders.max().map(|(_, id)| id)
     }
-
-    fn separates_slowness_from_drift(&self) -> bool {
-        !self.edition.is_first()
-    }
 }
 
 impl Serves for Raft {

@@ -20,8 +20,8 @@ pub struct Plan {
 
 impl Plan {
     pub fn of_link(practice: &Practice, link: &str) -> Self {
-        let Shared { params, seed, script, now, .. } = Shared::decode(link).expect("a stored link opens");
-        let params = params.checked(practice.lesson.params).expect("a stored link has valid parameters");
+        let Shared { params, seed, script, now, .. } =
+            practice.lesson.link_format.read(link).expect("a stored link opens");
         Self { params, seed, acts: script.0.into_iter().map(|it| (it.at, it.input)).collect(), end: now }
     }
 
@@ -99,7 +99,7 @@ impl Run {
     pub fn link(&self, practice: &Practice) -> String {
         let shared = Shared {
             lesson: practice.lesson.about.id.to_owned(),
-            params: self.plan.params.brief(practice.lesson.params),
+            params: self.plan.params.clone(),
             seed: self.plan.seed,
             script: self.script.clone(),
             step: self.steps,
@@ -107,7 +107,7 @@ impl Run {
             steps_known: self.steps,
             known_until: self.now,
         };
-        shared.encode().expect("a short run fits a link")
+        practice.lesson.link_format.marked(shared).encode().expect("a short run fits a link")
     }
 }
 

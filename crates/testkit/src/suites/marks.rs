@@ -109,6 +109,8 @@ fn varied(entry: &Tested, original: &Session, seed: u64, visit: &mut dyn FnMut(&
     acts.sort_by_key(|(at, _)| *at);
     // Two variations in three also get another seed for their world.
     let mut run = (entry.open)(original.params().clone(), original.seed() + seed % 3).expect("its link has opened");
+    // The recorded variations stand for links of release 0.1.9 and earlier.
+    assert!(run.keep_old_timers());
     run.set_questions(false);
     run.set_violation_stops(false);
     let steps_left = |run: &Session| (2 * end.step + STEPS_EXTRA).saturating_sub(run.status().step);

@@ -93,7 +93,7 @@ impl Replay {
             judges: rules::sides(workshop.assignment),
             violation: None,
             positions: BTreeMap::new(),
-            world: World::new(workshop, Bench::config(&params, seed)),
+            world: kit::session::new_world::<Bench>(workshop, &params, seed),
             steps: Vec::new(),
             params,
             seed,

@@ -320,8 +320,4 @@ impl Protocol for ConsistentHashing {
         let up = nodes.get(keeper.index()).is_some_and(Option::is_some);
         (role == 0 && up).then_some(keeper)
     }
-
-    fn separates_slowness_from_drift(&self) -> bool {
-        !self.edition.is_before(3)
-    }
 }

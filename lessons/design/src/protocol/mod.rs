@@ -185,10 +185,6 @@ impl Protocol for Shop {
         self.design.node_count()
     }
 
-    fn separates_slowness_from_drift(&self) -> bool {
-        !self.edition.is_before(3)
-    }
-
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {
         match self.design.part(cx.me()) {
             Part::Users => Node::Users(Users::boot(self, disk, cx)),

@@ -256,10 +256,6 @@ impl Protocol for Heartbeat {
         self.servers.saturating_add(self.monitors)
     }
 
-    fn separates_slowness_from_drift(&self) -> bool {
-        !self.edition.is_first()
-    }
-
     fn boot(&self, (): &mut (), cx: &mut Cx<Self>) -> Node {
         if let Some(swim) = &self.swim {
             Node::Member(swim.boot_member(cx))

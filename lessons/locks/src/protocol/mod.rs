@@ -252,10 +252,6 @@ impl Protocol for Locks {
         self.servers + 1 + self.workers
     }
 
-    fn separates_slowness_from_drift(&self) -> bool {
-        !self.edition.is_before(3)
-    }
-
     fn boot(&self, disk: &mut Disk, cx: &mut Context) -> Node {
         if cx.me() == self.storage() {
             Node::Storage

@@ -260,10 +260,6 @@ impl Protocol for Monitoring {
         self.servers + 3
     }
 
-    fn separates_slowness_from_drift(&self) -> bool {
-        !self.edition.is_first()
-    }
-
     fn boot(&self, _: &mut Disk, cx: &mut Cx<Self>) -> Node {
         match cx.me() {
             me if me == self.users() => Node::Users(self.boot_users(cx)),

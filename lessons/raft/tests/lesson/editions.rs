@@ -42,7 +42,7 @@ fn the_refusal_of_an_earlier_terms_heartbeat_does_not_count_for_check_quorum() {
 
 #[test]
 fn a_lease_is_safe_when_a_slow_servers_clock_begins_to_drift() {
-    let script = "0s latency all fixed 5ms; 400ms request C1 put x 1; 500ms cut 1-3; 645ms cut 2-3; 645ms slow S2 3s; \
+    let script = "old timers; 0s latency all fixed 5ms; 400ms request C1 put x 1; 500ms cut 1-3; 645ms cut 2-3; 645ms slow S2 3s; \
         645ms drift S2 +10%; 645ms slow S2 0s; 660ms request C2 put x 2; 700ms request C1 get x; 750ms end";
     let found = in_both_editions(&[("nodes", 3), ("clients", 2), LEASE], |it| failures::<This>(it, 1, script));
     assert_eq!(found, [vec!["fresh-reads", "history"], vec![]]);

@@ -336,10 +336,6 @@ impl Protocol for Retry {
         FIRST_CLIENT.0.saturating_add(self.clients)
     }
 
-    fn separates_slowness_from_drift(&self) -> bool {
-        !self.edition.is_before(3)
-    }
-
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {
         match cx.me() {
             SERVICE => Node::Service(self.boot_service(disk)),

@@ -205,10 +205,6 @@ impl Protocol for Healing {
         }
     }
 
-    fn separates_slowness_from_drift(&self) -> bool {
-        !self.edition.is_first()
-    }
-
     fn boot(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Node {
         let me = cx.me();
         self.prepare(disk, me);

@@ -1,4 +1,4 @@
-//! Notices, the banner of a shared run, and the warning that a run's protocol was changed or broken on purpose.
+//! Notices, the banner of a shared run, and the warning that a run's protocol is old, changed or broken on purpose.
 
 use super::View;
 use crate::i18n::fill;
@@ -28,7 +28,8 @@ pub fn about_run(view: &View) -> Html {
     html! {
         <>
             if view.player.origin().has_banner() { { shared_run_banner(view) } }
-            { changed_protocol(view) }
+            { old_rules_banner(view) }
+            { on_purpose(view) }
             if let Some(note) = view.player.note() {
                 <p class="said"><q>{ note }</q>{ " " }<small>{ view.strings.actions().said_by }</small></p>
             }
@@ -54,6 +55,22 @@ fn shared_run_banner(view: &View) -> Html {
     }
 }
 
+/// Says what was wrong in the rules of an old link's run, and offers the corrected ones.
+fn old_rules_banner(view: &View) -> Html {
+    let run = view.player.run().borrow();
+    let warnings = run.old_rules_warnings(view.lang);
+    if warnings.is_empty() {
+        return Html::default();
+    }
+    let correct = Command::RestartWith { params: run.params().corrected(run.param_specs()), seed: run.seed() };
+    html! {
+        <div class="banner banner--old" role="status" data-role="old-rules">
+            <p>{ warnings.join(view.lang.pick(" ", "")) }</p>
+            <button type="button" class="btn" onclick={view.send(correct)}>{ view.strings.actions().use_corrected }</button>
+        </div>
+    }
+}
+
 /// Whether the run has a built rule: a protocol rule that the learner or a playground assembled from a list of lines.
 fn has_built_rule(view: &View) -> bool {
     let run = view.player.run().borrow();
@@ -71,8 +88,17 @@ pub fn broken_variant<'a>(view: &View<'a>) -> Option<&'a str> {
     }
 }
 
-/// Warns of a broken variant or a built rule, unless a visible playground panel already shows that information.
+/// One line for a page without the column: the run is broken on purpose, has a built rule, or else follows old rules.
 pub fn changed_protocol(view: &View) -> Html {
+    let run = view.player.run().borrow();
+    if broken_variant(view).is_some() || has_built_rule(view) || run.old_rules_warnings(view.lang).is_empty() {
+        return on_purpose(view);
+    }
+    html! { <p class="on-purpose" data-role="old-rules">{ icon(Sign::Warning) }{ view.strings.actions().has_old_rules }</p> }
+}
+
+/// Warns of a broken variant or a built rule, unless a visible playground panel already shows that information.
+fn on_purpose(view: &View) -> Html {
     let modes = view.player.modes();
     let (role, sign, text) = match broken_variant(view) {
         _ if modes.playground().is_some() && modes.tab() == PLAY_TAB && !view.player.panels().has_inspector() => {

@@ -364,12 +364,16 @@ impl Modes {
         // An identical run does not ask the same questions again.
         let questions = is_same_run.then(|| run.questions_met());
         drop(run);
-        let settings = match self.shown.owner() {
+        let mut settings = match self.shown.owner() {
             // The guard itself restarts the playground.
             Owner::Playground if is_same_run && self.open_playground().is_some() => return Some(()),
             Owner::Playground if self.shown.player.is_some() => self.outside_playground(&params, seed)?,
             _ => (params, seed),
         };
+        // Only the very run of an old link keeps its edition.
+        if !is_same_run {
+            settings.0 = settings.0.corrected(self.lesson?.params);
+        }
         let is_free = self.tab != STORY_TAB && self.shown.mode == Mode::Free;
         let is_other_story = self.settings.as_ref().is_some_and(|usual| usual.0 != settings.0);
         let mode = if is_free { Mode::Free } else { Mode::Story };

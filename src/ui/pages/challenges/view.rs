@@ -14,7 +14,7 @@ use crate::ui::model::challenge::picture::on_stage;
 use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::terms;
 use crate::ui::model::challenge::{Class, Words, in_lang, list};
-use crate::ui::model::route::{CHALLENGES, LessonRoute};
+use crate::ui::model::route::{CHALLENGES, LessonRoute, challenge_hash};
 use crate::ui::site::bar::{language_button, theme_button};
 use crate::ui::stage::terms::Named;
 use crate::ui::stage::{Pick, Stage};
@@ -229,8 +229,9 @@ impl Controller {
         let (lang, props) = (ctx.props().prefs.lang(), ctx.props());
         let run = props.links.run.clone().or(props.links.dare.clone());
         let in_lesson = LessonRoute { run, ..LessonRoute::start(props.challenge.lesson) };
-        let content = match self.warning? {
-            Warning::NothingHappens => return None,
+        let Some(warning) = self.warning else { return self.old_rules_notice(ctx) };
+        let content = match warning {
+            Warning::NothingHappens => return self.old_rules_notice(ctx),
             Warning::NotStored => html! { { lang.pick(
             "This browser refuses to store your progress, so it lasts only until you close or reload the page.",
             "这个浏览器拒绝保存你的进度，所以关闭或刷新页面后进度就会丢失。") } },
@@ -245,6 +246,18 @@ impl Controller {
             },
         };
         Some(html! { <div class="notice notice--bad" role="alert"><p>{ content }</p></div> })
+    }
+
+    /// For the run of an old link.
+    fn old_rules_notice(&self, ctx: &Context<Self>) -> Option<Html> {
+        let (prefs, run) = (&ctx.props().prefs, self.attempt.run());
+        let warning = run.params().old_edition_warning(run.param_specs(), prefs.lang())?;
+        let corrected = challenge_hash(&ctx.props().challenge.id(), None);
+        Some(html! {
+            <div class="notice" data-role="old-rules">
+                <p>{ warning }{ " " }<a href={corrected}>{ prefs.lang().pick("Start again with the corrected rules", "用修正后的规则重新开始") }</a></p>
+            </div>
+        })
     }
 
     fn buttons(&self, ctx: &Context<Self>) -> Html {

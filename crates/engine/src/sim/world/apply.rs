@@ -211,6 +211,12 @@ impl<P: Protocol> World<P> {
         self.in_flight.iter().filter(|(_, flight)| arriving(flight)).map(|(id, _)| *id).collect()
     }
 
+    /// Restores a fault that stored runs may depend on: a change of drift also rescales a slow node's delay. Its armed
+    /// timers then fire too early or too late once it is no longer slow.
+    pub fn keep_old_timers(&mut self) {
+        self.has_old_timers = true;
+    }
+
     /// Armed timers have counted part of their time at the old rate; the rest counts at the new.
     fn drift(&mut self, id: NodeId, ppm: i32) {
         let now = self.now;
@@ -218,7 +224,7 @@ impl<P: Protocol> World<P> {
         let before = slot.clock.clone();
         slot.clock.set_drift(now, ppm);
         // A slow node's delay is part of `fire_at`, but its clock does not measure it.
-        let delay = if self.protocol.separates_slowness_from_drift() { slot.slow } else { Micros::ZERO };
+        let delay = if self.has_old_timers { Micros::ZERO } else { slot.slow };
         // In the order in which they were to fire.
         let mut moved: LiteMap<_, (Micros, P::Timer)> = LiteMap::new();
         for (timer, armed) in slot.timers.iter_mut() {

@@ -172,6 +172,8 @@ pub struct World<P: Protocol> {
     schedules: Vec<Scheduled>,
     last_fault: Option<RecordId>,
     last_data_loss: Option<DataLoss>,
+    /// See [`World::keep_old_timers`].
+    has_old_timers: bool,
     work: u64,
     spare: Spare<P>,
 }
@@ -205,6 +207,7 @@ impl<P: Protocol> World<P> {
             schedules: Vec::new(),
             last_fault: None,
             last_data_loss: None,
+            has_old_timers: false,
             work: 0,
             spare: Spare(None),
         };

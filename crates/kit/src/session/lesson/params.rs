@@ -1,7 +1,7 @@
 //! The parameters of a lesson: the settings chosen before a run starts.
 
 use super::rule::{Built, RULE, Rule};
-use engine::i18n::Text;
+use engine::i18n::{Lang, Text, say};
 use engine::protocols::Edition;
 use engine::sim::Micros;
 use serde::{Deserialize, Serialize};
@@ -164,12 +164,23 @@ pub enum ParamError {
 
 /// The values of a lesson's parameters.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-pub struct Params(pub(crate) Vec<i64>);
+#[serde(transparent)]
+pub struct Params {
+    pub(crate) values: Vec<i64>,
+    /// Whether the run needs [old timers](engine::sim::World::keep_old_timers). Only reading a stored run sets this, and
+    /// [`Params::checked`] clears it, so no new run has them.
+    #[serde(skip)]
+    pub(crate) has_old_timers: bool,
+}
 
 impl Params {
+    const fn from_values(values: Vec<i64>) -> Self {
+        Self { values, has_old_timers: false }
+    }
+
     /// Every parameter at its default.
     pub fn defaults(specs: &[Param]) -> Self {
-        Self(specs.iter().map(|spec| spec.default).collect())
+        Self::from_values(specs.iter().map(|spec| spec.default).collect())
     }
 
     /// The broken variant that these parameters choose; `None` for the correct protocol.
@@ -190,7 +201,7 @@ impl Params {
     pub fn get(&self, specs: &[Param], key: &str) -> i64 {
         let index = specs.iter().position(|spec| spec.key == key);
         index
-            .and_then(|index| self.0.get(index).copied())
+            .and_then(|index| self.values.get(index).copied())
             .unwrap_or_else(|| panic!("a lesson asked for its parameter {key}, which it lacks"))
     }
 
@@ -221,6 +232,33 @@ impl Params {
         }
     }
 
+    /// Whether they are those of a stored run with [old timers](engine::sim::World::keep_old_timers).
+    pub const fn has_old_timers(&self) -> bool {
+        self.has_old_timers
+    }
+
+    /// Whether the lesson has been corrected since the edition of these parameters.
+    fn is_old_edition(&self, specs: &[Param]) -> bool {
+        specs.iter().any(|spec| spec.key == EDITION && self.get(specs, EDITION) != spec.default)
+    }
+
+    /// Says that the edition is an old one, and what was wrong in it. `None` for the newest.
+    pub fn old_edition_warning(&self, specs: &[Param], lang: Lang) -> Option<String> {
+        let spec = specs.iter().find(|spec| spec.key == EDITION && self.is_old_edition(specs))?;
+        let (edition, faults) = (self.get(specs, EDITION), spec.help.get(lang));
+        Some(say!(
+            lang,
+            "This run follows edition {edition} of the lesson, which has since been corrected. {faults}",
+            "这次运行采用的是这一课的第 {edition} 版，该版本后来已经修正。{faults}"
+        ))
+    }
+
+    /// The same settings with every correction: the newest edition, and right timers.
+    pub fn corrected(&self, specs: &[Param]) -> Self {
+        let value = |(spec, value): (&Param, &i64)| if spec.key == EDITION { spec.default } else { *value };
+        Self::from_values(specs.iter().zip(&self.values).map(value).collect())
+    }
+
     /// Whether a flag is on.
     pub fn is_on(&self, specs: &[Param], key: &str) -> bool {
         self.get(specs, key) == 1
@@ -243,7 +281,7 @@ impl Params {
             return Err(ParamError::BadValue(specs[index].key));
         }
         let mut changed = self.clone();
-        changed.0[index] = value;
+        changed.values[index] = value;
         Ok(changed)
     }
 
@@ -259,8 +297,10 @@ impl Params {
         let was_added_later = |spec: &Param| spec.key == RULE || spec.key == EDITION;
         let first = specs.iter().position(was_added_later).unwrap_or(specs.len());
         let mut brief = self.clone();
-        while brief.0.len() > first && brief.0.last().copied() == specs.get(brief.0.len() - 1).map(Param::when_absent) {
-            brief.0.pop();
+        while brief.values.len() > first
+            && brief.values.last().copied() == specs.get(brief.values.len() - 1).map(Param::when_absent)
+        {
+            brief.values.pop();
         }
         brief
     }
@@ -268,15 +308,15 @@ impl Params {
     /// Validates parameters from outside, and fills in the missing ones. A link made before a parameter existed gets
     /// its default, and the first edition of the protocol.
     pub fn checked(self, specs: &[Param]) -> Result<Self, ParamError> {
-        if self.0.len() > specs.len() {
+        if self.values.len() > specs.len() {
             return Err(ParamError::TooMany);
         }
-        let mut whole = Self(specs.iter().map(Param::when_absent).collect());
-        for (index, value) in self.0.into_iter().enumerate() {
+        let mut whole = Self::from_values(specs.iter().map(Param::when_absent).collect());
+        for (index, value) in self.values.into_iter().enumerate() {
             if !specs[index].allows(value) {
                 return Err(ParamError::BadValue(specs[index].key));
             }
-            whole.0[index] = value;
+            whole.values[index] = value;
         }
         Ok(whole)
     }
@@ -314,18 +354,20 @@ mod tests {
                 label: ("", ""),
                 help: ("", "")),
         ];
-        let old = Params(vec![5]).checked(&SPECS).unwrap();
-        assert_eq!(old, Params(vec![5, FIRST_EDITION, 0]));
-        assert_eq!(old.brief(&SPECS), Params(vec![5]));
+        let old = Params::from_values(vec![5]).checked(&SPECS).unwrap();
+        assert_eq!(old, Params::from_values(vec![5, FIRST_EDITION, 0]));
+        assert_eq!(old.brief(&SPECS), Params::from_values(vec![5]));
         let new = Params::defaults(&SPECS);
-        assert_eq!(new.brief(&SPECS), Params(vec![3, 2]));
+        assert_eq!(new.brief(&SPECS), Params::from_values(vec![3, 2]));
         assert_eq!(new.brief(&SPECS).checked(&SPECS), Ok(new));
     }
 
     #[test]
     fn a_third_edition_is_the_default_and_leaves_links_of_the_second_as_they_are() {
         static SPECS: [Param; 1] = [crate::param!(edition, newest: 3, help: ("", ""))];
-        let edition = |values: &[i64]| Params(values.to_vec()).checked(&SPECS).map(|params| params.edition(&SPECS).0);
+        let edition = |values: &[i64]| {
+            Params::from_values(values.to_vec()).checked(&SPECS).map(|params| params.edition(&SPECS).0)
+        };
         assert_eq!([edition(&[]), edition(&[2]), edition(&[4])], [Ok(1), Ok(2), Err(ParamError::BadValue(EDITION))]);
         assert_eq!(Params::defaults(&SPECS).edition(&SPECS), Edition(3));
         assert_eq!(Params::defaults(&[]).edition(&[]), Edition::FIRST);

@@ -100,6 +100,12 @@ pub trait Lesson: 'static {
         let _ = params;
         None
     }
+    /// Whether these settings had right timers already in release 0.1.9. In all others, its links have
+    /// [old timers](World::keep_old_timers). Leave this as it is in a new lesson.
+    fn always_had_right_timers(params: &Params) -> bool {
+        let _ = params;
+        false
+    }
     /// Those of [`Lesson::ROLES`] that a node can hold with these parameters; the page offers no other.
     fn roles(params: &Params) -> &'static [Role] {
         let _ = params;

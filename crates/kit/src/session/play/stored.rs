@@ -6,8 +6,9 @@ use crate::session::lesson::traits::Taught;
 use crate::session::run::session::Session;
 use crate::session::search::start::quiet_for;
 use crate::session::words::{NamesOf, parse, play};
+use crate::session::world::monitored::new_world;
 use engine::checks::{Kind, Verdict, Watch};
-use engine::sim::{Input, Latency, LinkChange, LinkTo, Protocol, World};
+use engine::sim::{Input, Latency, LinkChange, LinkTo, Protocol};
 use std::borrow::Cow;
 
 /// The seed of stored runs, unless they need another.
@@ -111,7 +112,7 @@ impl<P: Protocol> StoredRun<P> {
 
     fn shown_in<L: Taught<P = P>>(&self, run: &Session) -> bool {
         let script = run.script();
-        let mut world = World::new(L::protocol(run.params()), L::config(run.params(), self.seed));
+        let mut world = new_world::<L>(L::protocol(run.params()), run.params(), self.seed);
         let mut shows = self.shows.clone();
         let mut records = Vec::new();
         while world.steps() < run.status().step {

@@ -7,6 +7,7 @@
 //! A link carries its whole branch and a moment within it, so that a friend can play the run from its start. All of it is
 //! checked on the way in, sizes before contents. The sharer's comment is no part of it: see `ui::said`.
 
+use super::link_format::remove_marks;
 use super::queries::{QUERIES, Queries};
 use crate::chunk::Missing;
 use crate::session::api::limits::LinkError;
@@ -15,7 +16,7 @@ use crate::session::script::Script;
 use base64ct::{Base64UrlUnpadded, Encoding};
 use engine::i18n::Lang;
 use engine::internal::words::{Speaker, Told, tell};
-use engine::sim::{ENGINE_VERSION, Input, Micros};
+use engine::sim::{ENGINE_VERSION, Micros};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec_with_limit;
 use serde::{Deserialize, Serialize};
@@ -26,10 +27,6 @@ pub const LINK_CHARS_MAX: usize = 16_000;
 /// The most that a link may unpack to.
 const UNPACKED_BYTES_MAX: usize = 256 * 1024;
 const CHECKSUM_BYTES: usize = 4;
-/// Follows the parameters of a run with an act that earlier releases would misread. No parameter has this value, so those
-/// releases refuse the link.
-const NEWER_ACTS: i64 = i32::MIN as i64;
-
 /// The name of the lesson that a link is of.
 pub fn lesson_of(link: &str) -> Result<String, LinkError> {
     Shared::decode(link).map(|shared| shared.lesson)
@@ -56,12 +53,9 @@ pub struct Origin {
 impl Origin {
     /// The origin of a link.
     pub fn of(link: &str) -> Result<Self, LinkError> {
-        Shared::decode(link).map(|shared| Self {
-            params: shared.params,
-            seed: shared.seed,
-            now: shared.now,
-            known_until: shared.known_until,
-        })
+        let Shared { mut params, seed, now, known_until, .. } = Shared::decode(link)?;
+        remove_marks(&mut params);
+        Ok(Self { params, seed, now, known_until })
     }
 
     /// Whether a run with one origin can be a branch of a run with the other.
@@ -70,7 +64,7 @@ impl Origin {
     }
 }
 
-/// The contents of a link.
+/// The contents of a link. [`super::link_format::LinkFormat`] reads and writes the marks among its parameters.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct Shared {
@@ -162,14 +156,6 @@ pub(super) fn queries() -> Option<&'static Queries> {
 }
 
 impl Shared {
-    /// Appends `NEWER_ACTS` if earlier releases would misread an act: see [`crate::session::Lesson::IS_NEWER_ACT`].
-    pub(crate) fn guarded(mut self, is_newer_act: Option<fn(&Input) -> bool>) -> Self {
-        if is_newer_act.is_some_and(|is_newer| self.script.0.iter().any(|act| is_newer(&act.input))) {
-            self.params.0.push(NEWER_ACTS);
-        }
-        self
-    }
-
     /// The run as text.
     pub fn encode(&self) -> Result<String, LinkError> {
         self.encode_with(&[])
@@ -204,10 +190,7 @@ impl Shared {
     fn read_with_appendix(text: &str) -> Result<(Self, Vec<u8>), LinkError> {
         let plain = unseal_link(text)?;
         match postcard::take_from_bytes::<Self>(&plain) {
-            Ok((mut shared, appendix)) if shared.script.is_sound() => {
-                shared.params.0.pop_if(|last| *last == NEWER_ACTS);
-                Ok((shared, appendix.to_vec()))
-            }
+            Ok((shared, appendix)) if shared.script.is_sound() => Ok((shared, appendix.to_vec())),
             Ok(_) => Err(LinkError::Refused),
             Err(_) => Err(LinkError::Damaged),
         }

@@ -2,8 +2,7 @@
 
 use super::link::Shared;
 use super::session::Session;
-use crate::session::api::limits::{LinkError, STEPS_MAX};
-use crate::session::lesson::params::{ParamError, Params};
+use crate::session::api::limits::STEPS_MAX;
 use crate::session::world::state::State;
 use engine::sim::Micros;
 
@@ -23,24 +22,8 @@ impl Session {
         self
     }
 
-    /// The run of a link before its first step. `begin` starts a run of the lesson.
-    pub(super) fn load_with(
-        link: &str,
-        lesson: &str,
-        begin: fn(Params, u64) -> Result<Self, ParamError>,
-    ) -> Result<Self, LinkError> {
-        let mut shared = Shared::decode(link)?;
-        if shared.lesson != lesson {
-            return Err(LinkError::OtherLesson(shared.lesson));
-        }
-        let params = core::mem::take(&mut shared.params.0);
-        let mut run = begin(Params(params), shared.seed).map_err(|_| LinkError::Refused)?;
-        run.follow(shared);
-        Ok(run)
-    }
-
-    /// Takes the acts and the moments of a link.
-    pub(super) fn follow(&mut self, shared: Shared) {
+    /// Gives a run in which nothing has happened yet the acts and the moments of a link.
+    pub fn follow(&mut self, shared: Shared) {
         self.branches[0].script = shared.script;
         let steps = shared.steps_known.max(shared.step).min(STEPS_MAX);
         self.replay =

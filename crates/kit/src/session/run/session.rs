@@ -8,6 +8,7 @@
 
 use super::checkpoints::Checkpoints;
 use super::link::Shared;
+use super::link_format::LinkFormat;
 use super::replay::Replay;
 use super::span_cache::SpanCache;
 use crate::scene::{NodeTable, Zone};
@@ -70,7 +71,7 @@ pub(super) struct LessonInfo {
     pub more_requests: &'static [&'static str],
     pub places: Vec<Place>,
     pub stated_task: Option<ReadStatedTask>,
-    pub is_newer_act: Option<fn(&Input) -> bool>,
+    pub link_format: &'static LinkFormat,
     pub zones: fn(&Params, Lang) -> Vec<Zone>,
     pub table: fn(&Params) -> Option<&'static NodeTable>,
     pub without: &'static [Without],
@@ -378,11 +379,11 @@ impl Session {
 
     /// See [`crate::session::Session::adopt`].
     pub(super) fn adopt_link(&mut self, link: &str) -> Result<bool, LinkError> {
-        let shared = Shared::decode(link)?;
-        let has_same_setup = shared.lesson == self.facts.about.id
-            && shared.params.brief(self.facts.specs) == self.params.brief(self.facts.specs)
-            && shared.seed == self.seed;
-        if !has_same_setup || self.branches.len() >= BRANCHES_MAX {
+        let shared = match self.facts.link_format.read(link) {
+            Err(LinkError::OtherLesson(_)) => return Ok(false),
+            read => read?,
+        };
+        if shared.params != self.params || shared.seed != self.seed || self.branches.len() >= BRANCHES_MAX {
             return Ok(false);
         }
         let (own, other) = (&self.branch().script.0, &shared.script.0);
@@ -485,17 +486,16 @@ impl Session {
 
     pub(super) fn shared(&self) -> Shared {
         let step = self.state.at.steps;
-        Shared {
+        self.facts.link_format.marked(Shared {
             lesson: self.facts.about.id.to_owned(),
-            params: self.params.brief(self.facts.specs),
+            params: self.params.clone(),
             seed: self.seed,
             script: self.branch().script.clone(),
             step,
             now: self.now,
             steps_known: self.branch().steps,
             known_until: self.branch().known_until,
-        }
-        .guarded(self.facts.is_newer_act)
+        })
     }
 
     /// True when the last step brought up a question that is still unanswered.

@@ -1,6 +1,6 @@
 //! Beginning a run: the only methods of [`Session`] that know their lesson by its type.
 
-use super::link::Shared;
+use super::link_format::LinkFormat;
 use super::session::{LessonInfo, Session};
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::params::{ParamError, Params};
@@ -43,12 +43,10 @@ impl Session {
 
     /// The run of a link before its first step. [`Session::replay`] takes it to the shared moment.
     pub fn load<L: Taught>(link: &str) -> Result<Self, LinkError> {
-        Self::load_with(link, L::ABOUT.id, Self::new::<L>)
-    }
-
-    /// Gives a supplied run the acts of a link without an appendix, as [`Session::load`] does.
-    pub fn follow_link(&mut self, link: &str) -> Result<(), LinkError> {
-        Shared::decode(link).map(|shared| self.follow(shared))
+        let shared = LinkFormat::of::<L>().read(link)?;
+        let mut run = Self::of_checked::<L>(shared.params.clone(), shared.seed);
+        run.follow(shared);
+        Ok(run)
     }
 
     fn of_checked<L: Taught>(params: Params, seed: u64) -> Self {
@@ -73,7 +71,7 @@ impl Session {
             more_requests: L::more_requests(&params),
             places: L::places(&params),
             stated_task: L::STATED_TASK,
-            is_newer_act: L::IS_NEWER_ACT,
+            link_format: LinkFormat::of::<L>(),
             zones: L::zones,
             table: L::table,
             without: L::WITHOUT,

@@ -8,6 +8,7 @@ use crate::session::api::limits::STEPS_MAX;
 use crate::session::lesson::declarations::{About, LieChoice, Role};
 use crate::session::lesson::params::{Param, Params};
 use crate::session::lesson::traits::Taught;
+use crate::session::run::link_format::LinkFormat;
 use crate::session::world::world_view::{Condition, condition};
 use core::hash::{Hash, Hasher};
 use engine::checks::{Kind, Verdict, Watch};
@@ -24,7 +25,7 @@ pub(super) struct LessonSpec {
     pub params: &'static [Param],
     pub roles: &'static [Role],
     pub clients_fail: bool,
-    pub is_newer_act: Option<fn(&Input) -> bool>,
+    pub link_format: &'static LinkFormat,
     pub config: fn(&Params, u64) -> WorldConfig,
     pub pace: fn(&Params) -> Micros,
     pub drift_max_ppm: fn(&Params) -> Option<i32>,
@@ -43,7 +44,7 @@ impl LessonSpec {
                 params: L::PARAMS,
                 roles: L::ROLES,
                 clients_fail: L::CLIENTS_FAIL,
-                is_newer_act: L::IS_NEWER_ACT,
+                link_format: LinkFormat::of::<L>(),
                 config: L::config,
                 pace: L::pace,
                 drift_max_ppm: L::drift_max_ppm,

@@ -234,17 +234,16 @@ impl Start {
     pub fn shared(&self, acts: &[Act], step: u32, now: Micros) -> Shared {
         let entry = |act: &Act| Entry { step: act.step, at: act.at, input: act.input.clone() };
         let script = self.script.iter().chain(acts).map(entry);
-        Shared {
+        self.lesson.link_format.marked(Shared {
             lesson: self.lesson.about.id.to_owned(),
-            params: self.params.brief(self.lesson.params),
+            params: self.params.clone(),
             seed: self.seed,
             script: Script(script.collect()),
             step,
             now,
             steps_known: step,
             known_until: now,
-        }
-        .guarded(self.lesson.is_newer_act)
+        })
     }
 }
 

@@ -50,6 +50,9 @@ use engine::sim::{Input, Lie, Micros, NodeId, Payload};
 /// The largest script text in bytes: room for as many inputs as a script holds.
 pub const TEXT_BYTES_MAX: usize = 1 << 20;
 
+/// The line with which the script of a stored run asks for its timers.
+const OLD_TIMERS: &str = "old timers";
+
 /// An action, as specified in a script's text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Act {
@@ -79,6 +82,8 @@ pub struct ScriptText {
     pub acts: Vec<TimedAct>,
     /// The end time of the run, if the text gives one.
     pub end: Option<Micros>,
+    /// Whether it begins with the line `old timers`: see [`Session::keep_old_timers`].
+    pub has_old_timers: bool,
 }
 
 impl ScriptText {
@@ -90,7 +95,7 @@ impl ScriptText {
             at: entry.at,
             act: Act::Input(entry.input.clone()),
         };
-        Self { acts: (1..).zip(&script.0).map(timed).collect(), end }
+        Self { acts: (1..).zip(&script.0).map(timed).collect(), end, has_old_timers: false }
     }
 }
 

@@ -1,7 +1,9 @@
 //! From text to acts.
 
 use super::acts::parse_act;
-use super::{Names, ScriptError, ScriptText, TEXT_BYTES_MAX, TimedAct, is_too_fine, parse_span, print_span};
+use super::{
+    Names, OLD_TIMERS, ScriptError, ScriptText, TEXT_BYTES_MAX, TimedAct, is_too_fine, parse_span, print_span,
+};
 use crate::session::script::INPUTS_MAX;
 use engine::i18n::{Text, text};
 use engine::sim::Micros;
@@ -66,6 +68,16 @@ fn parse_line(line: &str, number: u32, names: &dyn Names, script: &mut ScriptTex
             Text::new("something follows `end`", "`end` 之后还有内容"),
             Text::new("make `TIME end` the last line", "请把 `时间 end` 写成最后一行"),
         );
+    }
+    if line == OLD_TIMERS {
+        if !script.acts.is_empty() {
+            return wrong(
+                Text::new("`old timers` follows an act", "`old timers` 写在了操作之后"),
+                Text::new("make it the first line", "请把它写成第一行"),
+            );
+        }
+        script.has_old_timers = true;
+        return Ok(());
     }
     let (step, line) = split_step(line)?;
     let (time, act) = split_word(line);

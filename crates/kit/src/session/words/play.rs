@@ -40,6 +40,8 @@ pub enum PlayError {
         /// The line, from one; zero for the end.
         line: u32,
     },
+    /// The script asks for old timers, but the run that it continues has acts and right timers.
+    OtherTimers,
     /// The step that the line names does not happen at its time in this run.
     OtherStep {
         /// The line, from one.
@@ -81,6 +83,10 @@ impl PlayError {
             Self::Limit { line } => text!(
                 "line {line}: the run reaches its limit of steps or work before it; act earlier",
                 "第 {line} 行：运行在此之前就达到了步数或工作量上限；请把操作提前"
+            ),
+            Self::OtherTimers => Text::new(
+                "`old timers` cannot continue a run that has right timers; leave that line out",
+                "这次运行的定时器是正确的，不能用 `old timers` 接着运行；请删掉这一行",
             ),
             Self::OtherStep { line, step } => text!(
                 "line {line}: step {step} of this run is not at that time; leave out `@{step}`, or \
@@ -141,6 +147,9 @@ impl core::error::Error for PlayError {}
 /// # Errors
 /// At the first act that can not be done; the run then stands right before it.
 pub fn play(session: &mut Session, script: &ScriptText) -> Result<(), PlayError> {
+    if script.has_old_timers && !session.keep_old_timers() {
+        return Err(PlayError::OtherTimers);
+    }
     session.set_questions(false);
     for timed in &script.acts {
         go_to(session, timed)?;

@@ -1,13 +1,13 @@
 //! From acts to text, the inverse of parsing.
 
 use super::units::{print_jump, print_ppm, print_rate};
-use super::{Act, Names, ScriptText, find_node, print_span};
+use super::{Act, Names, OLD_TIMERS, ScriptText, find_node, print_span};
 use core::fmt::Write;
 use engine::sim::{DiskFault, Input, Latency, LinkChange, LinkTo, MessageFault, NodeFault, NodeId, Payload, Target};
 
 /// The text of a script, one act a line.
 pub fn print(script: &ScriptText, names: &dyn Names) -> String {
-    let mut text = String::new();
+    let mut text = if script.has_old_timers { format!("{OLD_TIMERS}\n") } else { String::new() };
     for timed in &script.acts {
         if let Some(step) = timed.step {
             let _ = write!(text, "@{step} ");

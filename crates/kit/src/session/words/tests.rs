@@ -280,7 +280,7 @@ fn any_script() -> impl Strategy<Value = ScriptText> {
         acts.sort_by_key(|(at, _, _)| *at);
         let end = acts.last().filter(|_| ended).map(|(at, _, _)| *at);
         let timed = |(line, (at, step, input))| TimedAct { line, step, at, act: Act::Input(input) };
-        ScriptText { acts: (1..).zip(acts).map(timed).collect(), end }
+        ScriptText { acts: (1..).zip(acts).map(timed).collect(), end, has_old_timers: false }
     })
 }
 

@@ -72,6 +72,7 @@ pub(crate) trait MonitoredWorld: WorldView + Any {
     fn goal(&self, nth: usize) -> Goal<'_>;
     /// Watches the goal of the lesson's task with this index as the nth goal, before the first step.
     fn add_goal(&mut self, nth: usize, task_index: usize);
+    fn keep_old_timers(&mut self);
     /// The conditions of the nth task that fits the run, after so many records.
     fn conditions(&self, nth: usize, lang: Lang) -> Vec<TaskCondition>;
     /// The clients' operations in these records, if the lesson draws them.
@@ -99,6 +100,15 @@ impl Goal<'_> {
     pub fn is_met(&self) -> bool {
         matches!(self.verdict, Verdict::Witnessed(..))
     }
+}
+
+/// The world in which a run with these parameters begins. Those of a stored run may ask for old timers.
+pub fn new_world<L: Taught>(protocol: L::P, params: &Params, seed: u64) -> World<L::P> {
+    let mut world = World::new(protocol, L::config(params, seed));
+    if params.has_old_timers {
+        world.keep_old_timers();
+    }
+    world
 }
 
 /// What all states of a run share.
@@ -155,7 +165,7 @@ impl<L: Taught> Typed<L> {
             shared.stand_ins = stand_ins.len();
             watches.extend(stand_ins);
         }
-        let world = World::new(protocol, L::config(params, seed));
+        let world = new_world::<L>(protocol, params, seed);
         let at =
             Position { event_at: world.next_at(), asked: vec![None; shared.predictions.len()], ..Position::default() };
         let world = Box::new(Self { world, watches, shared: Rc::new(shared), records: Vec::new() });
@@ -391,6 +401,10 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
             must_be_safe: L::SAFE_TASKS.contains(&watch.id),
             wait: watch.wait(),
         }
+    }
+
+    fn keep_old_timers(&mut self) {
+        self.world.keep_old_timers();
     }
 
     fn add_goal(&mut self, nth: usize, task_index: usize) {

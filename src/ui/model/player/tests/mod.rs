@@ -3,6 +3,7 @@
 mod announcer;
 mod free_play;
 mod inspector;
+mod old_links;
 mod random;
 mod record;
 mod scenarios;
@@ -69,6 +70,7 @@ impl Page {
             Modes::autoplay(Some(lesson), living_run(lesson, lesson.first_params(), 1, false).map(cell))
         } else {
             let stored = route.show.as_ref().map(|name| stored_run(lesson, name));
+            let stored = stored.or_else(|| Some((lesson.open_link)(route.run.as_ref()?).expect(address)));
             let mut run = stored.or_else(|| new_run(lesson, route, address, 1)).expect(address);
             run.set_violation_stops(true);
             let arrival = Arrival { route, asks_playground: asks_playground(address), saved_owner: None, seed: 1 };
