@@ -23,8 +23,8 @@ const POINTS_MAX: u64 = 20_000_000;
 const TABLE_MAX: u32 = 99_999_989;
 /// The largest file of names, in bytes.
 const FILE_MAX: u64 = 16 << 20;
-/// Characters that editors do not show. UTF-16 without a byte order mark is full of `\0`.
-const INVISIBLE: [char; 7] = ['\0', '\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{2060}', '\u{feff}'];
+/// Characters that editors do not show.
+const INVISIBLE: [char; 6] = ['\u{ad}', '\u{200b}', '\u{200e}', '\u{200f}', '\u{2060}', '\u{feff}'];
 /// The longest key, in bytes.
 const KEY_MAX: u64 = 1 << 20;
 /// The largest number of keys for `bounded`, which keeps them all in memory.

@@ -1,7 +1,8 @@
 //! Text files named by the user: read up to a given limit, with error messages that suggest a remedy.
 
-use super::Failure;
-use super::words::{file_words, io_words, say};
+use super::words::{file_words, io_words, lang, say};
+use super::{Failure, warn};
+use crate::homework::text::{Decoded, decode, format_of, guess_words};
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
@@ -13,15 +14,6 @@ pub(super) struct Advice {
     /// When it is too large.
     pub too_large: String,
 }
-
-/// The magic numbers of non-text files, each with its format and the tool that unpacks it.
-const PACKED: [(&[u8], &str, &str); 5] = [
-    (b"\x1f\x8b", "gzip", "gunzip"),
-    (b"\x28\xb5\x2f\xfd", "zstd", "unzstd"),
-    (b"\xfd7zXZ", "xz", "unxz"),
-    (b"BZh", "bzip2", "bunzip2"),
-    (b"PK\x03\x04", "zip", "unzip"),
-];
 
 /// The bytes of a file, or of standard input for `-`: at most `bytes_max`, plus one if the input is longer.
 pub(super) fn bytes(path: &Path, bytes_max: u64) -> io::Result<Vec<u8>> {
@@ -35,24 +27,34 @@ pub(super) fn bytes(path: &Path, bytes_max: u64) -> io::Result<Vec<u8>> {
     Ok(bytes)
 }
 
-/// The text of a UTF-8 file, without its byte order mark.
+/// The text of a file. A warning says if its encoding had to be guessed.
 pub(super) fn text(path: &Path, bytes_max: u64, advice: &Advice) -> Result<String, Failure> {
-    text_or_decoded(path, bytes_max, advice, |_| None)
+    read_text(path, bytes_max, advice, |decoded| {
+        if let Some(encoding) = decoded.guess() {
+            let (name, guess) = (file_words(path), guess_words(encoding, lang()));
+            warn(&say!("{name}: {guess}", "{name}：{guess}"));
+        }
+        decoded.text.into_owned()
+    })
 }
 
-/// Like [`text`], but falls back on `decode` if the bytes are not UTF-8.
-pub(super) fn text_or_decoded(
+/// See [`Decoded::without_guess`].
+pub(super) fn text_without_guess(path: &Path, bytes_max: u64, advice: &Advice) -> Result<String, Failure> {
+    read_text(path, bytes_max, advice, |decoded| decoded.without_guess().into_owned())
+}
+
+fn read_text(
     path: &Path,
     bytes_max: u64,
     advice: &Advice,
-    decode: fn(Vec<u8>) -> Option<String>,
+    take: impl Fn(Decoded) -> String,
 ) -> Result<String, Failure> {
     let name = file_words(path);
     let bytes = bytes(path, bytes_max).map_err(|error| {
         let (error, advice) = (io_words(&error), &advice.unreadable);
         Failure::Input(say!("{name} cannot be read: {error}; {advice}", "无法读取 {name}：{error}；{advice}"))
     })?;
-    if let Some((_, form, tool)) = PACKED.iter().find(|(start, ..)| bytes.starts_with(start)) {
+    if let Some((form, tool)) = format_of(&bytes).and_then(packer) {
         return Err(Failure::Input(say!(
             "{name} is a {form} file, not text; unpack it with {tool} first",
             "{name} 不是文本，而是 {form}；请先用 {tool} 解开"
@@ -62,18 +64,24 @@ pub(super) fn text_or_decoded(
         let (most, advice) = (size(bytes_max), &advice.too_large);
         return Err(Failure::Input(say!("{name} is larger than {most}; {advice}", "{name} 超过 {most}；{advice}")));
     }
-    let text = String::from_utf8(bytes).or_else(|error| {
-        let before = &error.as_bytes()[..error.utf8_error().valid_up_to()];
-        let line = 1 + before.iter().filter(|byte| **byte == b'\n').count();
-        decode(error.into_bytes()).ok_or(Failure::Input(say!(
-            "{name}, line {line}: it is not UTF-8; save the file in that encoding",
-            "{name}，第 {line} 行：不是 UTF-8；请用这种编码保存"
-        )))
-    })?;
-    Ok(match text.strip_prefix('\u{feff}') {
-        Some(text) => text.to_owned(),
-        None => text,
+    decode(&bytes).unless_binary().map(take).ok_or_else(|| {
+        Failure::Input(say!(
+            "{name} has a NUL byte, so it is not read as text; if it is a text, save it as UTF-8",
+            "{name} 中含有 NUL 字节，因此没有按文本读取；如果它是文本，请以 UTF-8 编码保存"
+        ))
     })
+}
+
+/// The name of a compressed format, and the tool that unpacks it.
+fn packer(extension: &str) -> Option<(&'static str, &'static str)> {
+    match extension {
+        "gz" => Some(("gzip", "gunzip")),
+        "zst" => Some(("zstd", "unzstd")),
+        "xz" => Some(("xz", "unxz")),
+        "bz2" => Some(("bzip2", "bunzip2")),
+        "zip" => Some(("zip", "unzip")),
+        _ => None,
+    }
 }
 
 /// A text that is safe to show on a terminal. Every kind of line ending becomes a line feed.

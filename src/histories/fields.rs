@@ -76,10 +76,6 @@ impl Fields {
         Ok(fields)
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     pub(super) fn has(&self, role: Role) -> bool {
         self.0.iter().any(|it| it.0 == role)
     }

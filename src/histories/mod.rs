@@ -6,7 +6,6 @@
 
 mod counter;
 mod datum;
-mod decode;
 mod drawing;
 mod edn;
 mod event;
@@ -33,7 +32,6 @@ mod versioned;
 mod vocabulary;
 mod weaker;
 
-pub use decode::decoded;
 pub use drawing::{DRAWN_MAX, Marks};
 pub use edn::Wrong;
 pub(crate) use fields::Fields;
@@ -72,6 +70,7 @@ pub(crate) struct Reading<'a> {
     pub needs_times: bool,
 }
 
+#[cfg(test)]
 impl Reading<'_> {
     /// With no options.
     const PLAIN: Self =
@@ -121,7 +120,7 @@ impl Recording {
             );
             return Err(Wrong { line: 1, why }.into());
         }
-        if !fields.is_empty() || model == Object::VersionedKv {
+        if text.contains(char::REPLACEMENT_CHARACTER) {
             check_decoded(&parsed)?;
         }
         let unread = parsed.fields.judge(&parsed.events, fields, initial.unwrap_or_default())?;
@@ -195,9 +194,11 @@ fn leading_text_refusal((line, _): (u64, u64)) -> Refusal {
     Refusal::History(Wrong { line, why })
 }
 
-/// Refuses events with undecodable bytes. [`decoded`] checks only the fields that are read by default.
+/// Refuses events with undecodable bytes, since different values could then look equal. Other lines of a log may have some.
 fn check_decoded(parsed: &read::Parsed) -> Result<(), Wrong> {
-    let Some(&event::Event { line, .. }) = parsed.events.iter().find(|it| decode::has_damage(it)) else {
+    let is_damaged =
+        |event::Event { f, key, value, .. }: &&_| format!("{f}{key:?}{value}").contains(char::REPLACEMENT_CHARACTER);
+    let Some(&event::Event { line, .. }) = parsed.events.iter().find(is_damaged) else {
         return Ok(());
     };
     let why = text!(

@@ -51,7 +51,6 @@ pub(super) struct Parsed {
 /// The events of a text, in order.
 pub(super) fn events(text: &str, options: &Reading<'_>) -> Result<Parsed, Wrong> {
     // Some editors begin a file with a byte order mark, which has no bearing on the content.
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     // Some programs end lines with a carriage return alone.
     if text.contains('\r') {
         return events(&text.replace("\r\n", "\n").replace('\r', "\n"), options);
@@ -409,7 +408,6 @@ mod tests {
         let expect = vec![(1, 4, Kind::Ok, "write".to_owned(), "3".to_owned())];
         for text in [json, edn, log, &format!("[{json}]"), &format!("[{edn}]")] {
             assert_eq!(read(text), expect);
-            assert_eq!(read(&format!("\u{feff}{text}")), expect, "{text}");
         }
     }
 

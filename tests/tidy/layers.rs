@@ -67,7 +67,8 @@ const IN_UI: [&str; 10] =
 const UI_TOP: [&str; 3] = ["app", "startup", "wiring"];
 const UI: &str = "src/ui/";
 /// The folders and top files of the crate `homework`. Each may name the earlier ones.
-const IN_HOMEWORK: [&str; 17] = [
+const IN_HOMEWORK: [&str; 18] = [
+    "text",
     "syntax",
     "progress",
     "query",

@@ -1,4 +1,6 @@
-//! Command-line arguments.
+//! Command-line arguments. Every first start waits for this crate, so they are read by a library without dependencies.
+
+use pico_args::Arguments;
 
 /// The usage text printed by `cargo xtask` and `cargo xtask --help`.
 pub const USAGE: &str = "\
@@ -134,73 +136,48 @@ pub fn parse(words: &[String]) -> Result<Task, String> {
     if words.iter().any(|word| word == "--help" || word == "-h") || task == "help" {
         return Ok(Task::Help);
     }
-    let mut options = Options(options.iter());
-    let mut plain = |read: Task| match options.next() {
-        None => Ok(read),
-        Some((name, _)) => Err(unknown(name, task)),
+    let mut options = Arguments::from_vec(options.iter().map(Into::into).collect());
+    let read = match task.as_str() {
+        "setup" => Task::Setup,
+        "workshop" => Task::Workshop,
+        "sweep" => Task::Sweep { only: value(&mut options, "--only", sweep_part)? },
+        "bench" => Task::Bench,
+        "picture" => Task::Picture,
+        "trunk-hook" => Task::TrunkHook,
+        "trunk-workshop" => Task::TrunkWorkshop,
+        "serve" => {
+            let port = value(&mut options, "--port", port_number)?.unwrap_or(DEFAULT_PORT);
+            Task::Serve { port, release: options.contains("--release") }
+        }
+        "build" => Task::Build { public_url: value(&mut options, "--public-url", public_url)? },
+        "package" => Task::Package { public_url: value(&mut options, "--public-url", public_url)? },
+        "test" => test(&mut options)?,
+        "new-lesson" => Task::NewLesson { name: lesson_name(&mut options, task)? },
+        "record" => Task::Record { name: lesson_name(&mut options, task)? },
+        other => return Err(format!("there is no task `{other}`")),
     };
-    match task.as_str() {
-        "setup" => plain(Task::Setup),
-        "workshop" => plain(Task::Workshop),
-        "sweep" => sweep(&mut options),
-        "bench" => plain(Task::Bench),
-        "picture" => plain(Task::Picture),
-        "trunk-hook" => plain(Task::TrunkHook),
-        "trunk-workshop" => plain(Task::TrunkWorkshop),
-        "serve" => serve(&mut options),
-        "build" => public_url(&mut options, task).map(|public_url| Task::Build { public_url }),
-        "package" => public_url(&mut options, task).map(|public_url| Task::Package { public_url }),
-        "test" => test(&mut options),
-        "new-lesson" => lesson_name(&mut options, task).map(|name| Task::NewLesson { name }),
-        "record" => lesson_name(&mut options, task).map(|name| Task::Record { name }),
-        other => Err(format!("there is no task `{other}`")),
+    match options.finish().first() {
+        Some(word) => Err(format!("`{task}` does not know `{}`", word.display())),
+        None => Ok(read),
     }
 }
 
-/// The options of a task: `--name value` and `--name=value` are the same.
-struct Options<'a>(std::slice::Iter<'a, String>);
-
-impl<'a> Options<'a> {
-    fn next(&mut self) -> Option<(&'a str, Option<&'a str>)> {
-        let word = self.0.next()?;
-        match word.split_once('=') {
-            Some((name, value)) if name.starts_with("--") => Some((name, Some(value))),
-            _ => Some((word, None)),
-        }
-    }
-
-    fn value(&mut self, name: &str, joined: Option<&'a str>) -> Result<&'a str, String> {
-        joined.or_else(|| self.0.next().map(String::as_str)).ok_or_else(|| format!("`{name}` needs a value"))
-    }
-}
-
-fn serve(options: &mut Options) -> Result<Task, String> {
-    let (mut port, mut release) = (DEFAULT_PORT, false);
-    while let Some(option) = options.next() {
-        match option {
-            ("--port", joined) => port = port_number(options.value("--port", joined)?)?,
-            ("--release", None) => release = true,
-            (name, _) => return Err(unknown(name, "serve")),
-        }
-    }
-    Ok(Task::Serve { port, release })
+/// The value of an option, if it is given.
+fn value<T>(
+    options: &mut Arguments,
+    name: &'static str,
+    read: fn(&str) -> Result<T, String>,
+) -> Result<Option<T>, String> {
+    let text: Option<String> = options.opt_value_from_str(name).map_err(|error| error.to_string())?;
+    text.map(|text| read(&text)).transpose()
 }
 
 /// The parts of `sweep`, in order.
 pub const SWEEPS: [&str; 5] = ["lessons", "workshop", "new-lesson", "pages", "screen-reader"];
 
-fn sweep(options: &mut Options) -> Result<Task, String> {
-    let mut only = None;
-    while let Some(option) = options.next() {
-        let ("--only", joined) = option else {
-            return Err(unknown(option.0, "sweep"));
-        };
-        let name = options.value("--only", joined)?;
-        let part = SWEEPS.into_iter().find(|part| *part == name);
-        let problem = || format!("there is no sweep `{name}` among {}", SWEEPS.join(", "));
-        only = Some(part.ok_or_else(problem)?);
-    }
-    Ok(Task::Sweep { only })
+fn sweep_part(name: &str) -> Result<&'static str, String> {
+    let part = SWEEPS.into_iter().find(|part| *part == name);
+    part.ok_or_else(|| format!("there is no sweep `{name}` among {}", SWEEPS.join(", ")))
 }
 
 fn port_number(text: &str) -> Result<u16, String> {
@@ -210,38 +187,17 @@ fn port_number(text: &str) -> Result<u16, String> {
     }
 }
 
-fn public_url(options: &mut Options, task: &str) -> Result<Option<String>, String> {
-    let mut public_url = None;
-    while let Some(option) = options.next() {
-        match option {
-            ("--public-url", joined) => {
-                let url = options.value("--public-url", joined)?;
-                if !is_public_url(url) {
-                    return Err(format!(
-                        "`--public-url` takes `./`, a path such as `/sub/path/` or a whole \
-                         address, not `{url}`"
-                    ));
-                }
-                public_url = Some(url.to_owned());
-            }
-            (name, _) => return Err(unknown(name, task)),
-        }
+/// Links that start with anything else would depend on the page that they are on.
+fn public_url(url: &str) -> Result<String, String> {
+    if url == "./" || ["/", "http://", "https://"].iter().any(|start| url.starts_with(start)) {
+        return Ok(url.to_owned());
     }
-    Ok(public_url)
+    Err(format!("`--public-url` takes `./`, a path such as `/sub/path/` or a whole address, not `{url}`"))
 }
 
-/// Whether links may start with this: anything else would depend on the page they are on.
-fn is_public_url(url: &str) -> bool {
-    url == "./" || ["/", "http://", "https://"].iter().any(|s| url.starts_with(s))
-}
-
-fn lesson_name(options: &mut Options, task: &str) -> Result<String, String> {
-    let Some((name, None)) = options.next() else {
-        return Err(format!("`{task}` needs a name, such as `{task} primary-backup`"));
-    };
-    if let Some((other, _)) = options.next() {
-        return Err(unknown(other, task));
-    }
+fn lesson_name(options: &mut Arguments, task: &str) -> Result<String, String> {
+    let name: String =
+        options.free_from_str().map_err(|_| format!("`{task}` needs a name, such as `{task} primary-backup`"))?;
     let is_word = |word: &str| {
         word.starts_with(|first: char| first.is_ascii_lowercase())
             && word.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit())
@@ -252,42 +208,29 @@ fn lesson_name(options: &mut Options, task: &str) -> Result<String, String> {
              between, such as `primary-backup`"
         ));
     }
-    Ok(name.to_owned())
+    Ok(name)
 }
 
-fn test(options: &mut Options) -> Result<Task, String> {
-    let (mut stages, mut depth) = (Stages::All, None);
-    while let Some(option) = options.next() {
-        if let (name @ ("--all" | "--brief"), None) = option {
-            let asked = if name == "--all" { Depth::Strict } else { Depth::Brief };
-            if depth.replace(asked).is_some_and(|other| other != asked) {
-                return Err("`test` takes one of `--all` and `--brief`".into());
-            }
-            continue;
-        }
-        stages = match option {
-            _ if stages != Stages::All => {
-                return Err("`test` takes one of `--core`, `--fast`, `--lesson` and `--only`".into());
-            }
-            ("--core", None) => Stages::Core,
-            ("--fast", None) => Stages::Fast,
-            ("--lesson", joined) => Stages::Lesson(options.value("--lesson", joined)?.to_owned()),
-            ("--only", joined) => Stages::Only(options.value("--only", joined)?.to_owned()),
-            (name, _) => return Err(unknown(name, "test")),
-        }
+fn test(options: &mut Arguments) -> Result<Task, String> {
+    let chosen = [
+        options.contains("--core").then_some(Stages::Core),
+        options.contains("--fast").then_some(Stages::Fast),
+        value(options, "--lesson", |id| Ok(Stages::Lesson(id.to_owned())))?,
+        value(options, "--only", |stage| Ok(Stages::Only(stage.to_owned())))?,
+    ];
+    let mut chosen = chosen.into_iter().flatten();
+    let stages = chosen.next().unwrap_or(Stages::All);
+    if chosen.next().is_some() {
+        return Err("`test` takes one of `--core`, `--fast`, `--lesson` and `--only`".into());
     }
-    let depth = depth.unwrap_or(match stages {
-        Stages::Lesson(_) | Stages::Only(_) => Depth::Full,
-        Stages::All | Stages::Core | Stages::Fast => Depth::Brief,
-    });
-    if stages == Stages::Core && depth == Depth::Strict {
-        return Err("`test` takes one of `--core` and `--all`".into());
-    }
+    let depth = match (options.contains("--all"), options.contains("--brief"), &stages) {
+        (true, true, _) => return Err("`test` takes one of `--all` and `--brief`".into()),
+        (true, _, Stages::Core) => return Err("`test` takes one of `--core` and `--all`".into()),
+        (true, ..) => Depth::Strict,
+        (_, false, Stages::Lesson(_) | Stages::Only(_)) => Depth::Full,
+        _ => Depth::Brief,
+    };
     Ok(Task::Test { stages, depth })
-}
-
-fn unknown(word: &str, task: &str) -> String {
-    format!("`{task}` does not know `{word}`")
 }
 
 #[cfg(test)]

@@ -179,19 +179,7 @@ fn picture(snapshot: &Snapshot) -> String {
 
 /// A JSON string that is safe to embed in a script.
 fn json_string(text: &str) -> String {
-    let mut out = String::from('"');
-    for letter in text.chars() {
-        match letter {
-            '"' => out += "\\\"",
-            '\\' => out += "\\\\",
-            '<' => out += "\\u003c",
-            letter if letter < ' ' => {
-                let _ = write!(out, "\\u{:04x}", u32::from(letter));
-            }
-            letter => out.push(letter),
-        }
-    }
-    out + "\""
+    serde_json::Value::from(text).to_string().replace('<', "\\u003c")
 }
 
 #[cfg(test)]

@@ -132,7 +132,7 @@ pub fn write(
 /// What a page that answers early presses has inline: the style sheets that its chunk would bring, and `early.js`.
 fn own_code(tree: &Tree, sheets: &[&str]) -> Result<String, String> {
     let sheets = sheets.iter().chain(&["early"]).map(|name| tree.read(&format!("static/{name}.css")));
-    let style = styles::short(&sheets.collect::<Result<String, _>>()?);
+    let style = styles::short(tree, &sheets.collect::<Result<String, _>>()?)?;
     scripts::minify_inline(tree, &format!("<style>{style}</style><script>{}</script>", tree.read("xtask/early.js")?))
 }
 

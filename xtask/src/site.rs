@@ -36,7 +36,7 @@ pub fn build(tree: &Tree, dist: &Path, public_url: Option<&str>) -> Result<Page,
     workshop::put(tree, dist)?;
     let (read, place) = (|source: &str| tree.read(source), |source: &str| placed(tree, dist, source));
     let html = expand_trunk_links(&tree.read("index.html")?, ROOT, &page, read, place)?;
-    let html = scripts::minify_inline(tree, &styles::join(&html, dist)?)?;
+    let html = scripts::minify_inline(tree, &styles::join(&html, dist, |css| styles::short(tree, css))?)?;
     let lessons: Vec<String> = plan::lessons(&page.chunks).iter().map(|lesson| lesson.replace('_', "-")).collect();
     let links = Links::parse(public_url);
     pages::write(tree, dist, &links, &html, &lessons, &workshop_preloads(&page))?;

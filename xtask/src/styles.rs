@@ -5,11 +5,13 @@ use std::fs;
 use std::path::Path;
 
 use crate::chunks::io_error;
+use crate::run;
+use crate::tree::Tree;
 
 const LINK: &str = "<link rel=\"stylesheet\" href=\"";
 
 /// Puts the style sheets that the page names into the page, where the first was named, and removes their files.
-pub fn join(html: &str, dist: &Path) -> Result<String, String> {
+pub fn join(html: &str, dist: &Path, shorten: impl Fn(&str) -> Result<String, String>) -> Result<String, String> {
     let mut sheet = String::new();
     let mut page = String::new();
     let mut rest = html;
@@ -21,7 +23,7 @@ pub fn join(html: &str, dist: &Path) -> Result<String, String> {
         let name = address.rsplit('/').next().unwrap_or_default();
         let path = dist.join(name);
         let text = fs::read_to_string(&path).map_err(|error| io_error(&path, &error))?;
-        sheet += &short(&text);
+        sheet += &text;
         fs::remove_file(&path).map_err(|error| io_error(&path, &error))?;
         page += before;
         first_link_at.get_or_insert(page.len());
@@ -29,54 +31,23 @@ pub fn join(html: &str, dist: &Path) -> Result<String, String> {
     }
     page += rest;
     let at = first_link_at.ok_or("the page names no style sheet")?;
-    page.insert_str(at, &format!("<style>{sheet}</style>"));
+    page.insert_str(at, &format!("<style>{}</style>", shorten(&sheet)?));
     Ok(page)
 }
 
-/// A style sheet without its comments, and without space that separates nothing. Text within
-/// quotes stays as it is.
-pub fn short(css: &str) -> String {
-    let mut out = String::new();
-    let mut rest = css;
-    while let Some(next) = rest.chars().next() {
-        if let Some(comment) = rest.strip_prefix("/*") {
-            rest = comment.split_once("*/").map_or("", |(_, after)| after);
-        } else if next == '"' || next == '\'' {
-            let end = rest[1..].find(next).map_or(rest.len(), |end| end + 2);
-            out += &rest[..end];
-            rest = &rest[end..];
-        } else if next.is_whitespace() {
-            rest = rest.trim_start();
-            let before = out.chars().next_back();
-            let is_separator = |at: Option<char>| at.is_none_or(|at| matches!(at, '{' | '}' | ';' | ','));
-            if !is_separator(before) && !is_separator(rest.chars().next()) {
-                out.push(' ');
-            }
-        } else {
-            if next == '}' && out.ends_with(';') {
-                out.pop();
-            }
-            out.push(next);
-            rest = &rest[next.len_utf8()..];
-        }
-    }
-    out
+/// A style sheet without its comments, and without space that separates nothing.
+pub fn short(tree: &Tree, css: &str) -> Result<String, String> {
+    const MINIFY: &str = "process.stdout.write(require('esbuild').transformSync(fs.readFileSync(process.argv[1], 'utf8'), \
+        { loader: 'css', charset: 'utf8', minifyWhitespace: true }).code.trimEnd())";
+    let file = tree.compiled("inline.css");
+    fs::write(&file, css).map_err(|error| io_error(&file, &error))?;
+    run::ask(tree.command("node").args(["--eval", MINIFY]).arg(&file))
+        .ok_or(format!("esbuild could not shorten {}", file.display()))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn what_means_something_stays() {
-        let check = |css: &str, expect: &str| assert_eq!(short(css), expect);
-        check("a , b {\n  color: red;\n}\n", "a,b{color: red}");
-        check("a b > c { width: calc(1px + 2px); }", "a b > c{width: calc(1px + 2px)}");
-        check("/* x */ a::after { content: \" ;  } \"; }", "a::after{content: \" ;  } \"}");
-        check("@media (width < 9px) and (hover) { a { b: c } }", "@media (width < 9px) and (hover){a{b: c}}");
-        check("a:not(.b) :hover { c: d; }", "a:not(.b) :hover{c: d}");
-        check("a { b: c } /* open", "a{b: c}");
-    }
 
     #[test]
     fn the_page_has_the_sheets_where_the_first_was_named() {
@@ -86,11 +57,11 @@ mod tests {
         fs::write(dist.join("b-2.css"), "d { e: f }\n").unwrap();
         let link = |name: &str| format!("{LINK}/sub/{name}\" integrity=\"x\"/>");
         let html = format!("<head>{}\n{}<p>", link("a-1.css"), link("b-2.css"));
-        let page = join(&html, &dist).unwrap();
+        let page = join(&html, &dist, |css| Ok(css.replace([' ', '\n'], ""))).unwrap();
         let left = fs::read_dir(&dist).unwrap().count();
         fs::remove_dir_all(&dist).unwrap();
         assert_eq!((left, page.matches("stylesheet").count()), (0, 0), "{page}");
-        let begins = "<head><style>a{b: c}d{e: f}</style>";
+        let begins = "<head><style>a{b:c}d{e:f}</style>";
         assert!(page.starts_with(begins), "{page}");
         assert!(page.ends_with("<p>"), "{page}");
     }

@@ -88,7 +88,6 @@ fn parse_file(text: &str) -> Result<File, Refusal> {
     if text.len() > BYTES_MAX {
         return Err(Refusal::Oversized);
     }
-    let text = text.trim_start_matches('\u{feff}');
     let Ok(value) = serde_json::from_str::<serde_json::Value>(text) else {
         let is_ours = text.contains("\"netsplit\"") && text.contains(KIND);
         return Err(if is_ours { Refusal::Damaged } else { Refusal::Foreign });
@@ -165,7 +164,7 @@ mod tests {
     fn a_file_is_read_back() {
         let text = write(&homework());
         assert_eq!(read(&text), Ok(homework()));
-        assert_eq!(read(&format!("\u{feff}{text}\n")), Ok(homework()));
+        assert_eq!(read(&format!("{text}\n")), Ok(homework()));
         assert_eq!(read(&write(&Homework::default())), Ok(Homework::default()));
     }
 

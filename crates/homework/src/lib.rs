@@ -36,6 +36,7 @@ pub mod scorm;
 pub mod seat;
 pub mod syllabus;
 mod syntax;
+pub mod text;
 
 pub use hand_in::Row;
 pub use progress::{Solved, known, merge, read_kept, write_kept};

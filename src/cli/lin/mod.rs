@@ -9,7 +9,7 @@ use super::output::Output;
 use super::words::{file_words, lang, say};
 use super::{Failure, Outcome, interrupt, warn};
 use crate::checks::linearizable::{Limits, Verdict};
-use crate::histories::{Fields, LinModel, Marks, Object, Reading, Recording, Refusal, Weaker, Wrong, decoded, legible};
+use crate::histories::{Fields, LinModel, Marks, Object, Reading, Recording, Refusal, Weaker, Wrong, legible};
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 use report::Checked;
@@ -147,5 +147,5 @@ fn load(path: &Path) -> Result<String, Failure> {
             "如果其中有多个键，请按键拆分，否则请只检查开头的一段"
         ),
     };
-    input::text_or_decoded(path, FILE_MAX, &advice, decoded)
+    input::text_without_guess(path, FILE_MAX, &advice)
 }

@@ -7,25 +7,6 @@ use hyper::{Method, Request, Response, StatusCode};
 use percent_encoding::percent_decode_str;
 
 const TEXT: &str = "text/plain; charset=utf-8";
-const MEDIA_TYPES: [(&str, &str); 17] = [
-    ("css", "text/css; charset=utf-8"),
-    ("html", "text/html; charset=utf-8"),
-    ("ico", "image/x-icon"),
-    ("jpeg", "image/jpeg"),
-    ("jpg", "image/jpeg"),
-    ("js", "text/javascript; charset=utf-8"),
-    ("json", "application/json"),
-    ("mjs", "text/javascript; charset=utf-8"),
-    ("pdf", "application/pdf"),
-    ("png", "image/png"),
-    ("pyi", TEXT),
-    ("svg", "image/svg+xml"),
-    ("txt", TEXT),
-    ("wasm", "application/wasm"),
-    ("webmanifest", "application/manifest+json"),
-    ("woff2", "font/woff2"),
-    ("xml", "application/xml"),
-];
 const IMMUTABLE: &str = "public, max-age=31536000, immutable";
 /// Browsers ask again each time, since another build may be served at the same address.
 const REVALIDATED: &str = "no-cache";
@@ -78,7 +59,7 @@ fn file_response(name: &str, file: &File, request_headers: &HeaderMap) -> Respon
         *response.status_mut() = StatusCode::NOT_MODIFIED;
         return response;
     }
-    set(&mut response, header::CONTENT_TYPE, media_type(name));
+    set(&mut response, header::CONTENT_TYPE, &media_type(name));
     let gzip = accepts_gzip(request_headers).then(|| file.gzip()).flatten();
     if gzip.is_some() {
         set(&mut response, header::CONTENT_ENCODING, "gzip");
@@ -129,11 +110,11 @@ fn accepts_gzip(request_headers: &HeaderMap) -> bool {
     accepts("gzip").or_else(|| accepts("*")).unwrap_or(false)
 }
 
-fn media_type(name: &str) -> &'static str {
-    let (_, extension) = name.rsplit_once('.').unwrap_or_default();
-    let mut types = MEDIA_TYPES.iter();
-    let known = types.find(|(known, _)| known.eq_ignore_ascii_case(extension));
-    known.map_or("application/octet-stream", |(_, media_type)| media_type)
+fn media_type(name: &str) -> String {
+    // The workshop's stub is Python's, which no table lists.
+    let name = name.replace(".pyi", ".txt");
+    let media_type = mime_guess::from_path(name).first_or_octet_stream();
+    if media_type.type_() == "text" { format!("{media_type}; charset=utf-8") } else { media_type.to_string() }
 }
 
 /// Whether a name holds the hash of its content, by the rule of `HASH` in `static/offline.js`.

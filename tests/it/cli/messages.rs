@@ -87,7 +87,7 @@ fn a_bad_act_gets_specific_advice() {
 }
 
 #[test]
-fn scripts_are_utf_8_with_any_line_ending() {
+fn scripts_have_any_encoding_and_line_ending() {
     let plain = "1s crash 1\n2s end\n";
     let expect = printed(PLAY, plain);
     let with_bom = format!("\u{feff}{plain}");
@@ -95,7 +95,12 @@ fn scripts_are_utf_8_with_any_line_ending() {
         assert_eq!(printed(PLAY, &with_bom.replace('\n', ending)), expect);
     }
     let utf16: Vec<u8> = with_bom.encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_line_refused(PLAY, utf16, "not UTF-8; save the file");
+    let play = |script: &[u8]| run_line(PLAY, script);
+    assert_eq!(play(&utf16).stdout, play(plain.as_bytes()).stdout);
+    let guessed = play(b"# r\xe9ponse \xe9gar\xe9e\n1s crash 1\n2s end\n");
+    assert_eq!(guessed.stdout, play(plain.as_bytes()).stdout);
+    assert!(String::from_utf8_lossy(&guessed.stderr).contains("was read as windows-1252"));
+    assert_line_refused(PLAY, &utf16[2..], "has a NUL byte");
 }
 
 #[test]

@@ -391,5 +391,5 @@ fn what_is_not_utf8_is_refused_with_its_line() {
     std::fs::write(&path, b"0 :invoke :write 1\n0 :ok :write \xe9\n").expect("it can be written");
     let path = path.display().to_string();
     let args = ["--model", "register", &path];
-    assert_refused(&lin(&args, ""), &args, "lin-latin1.log, line 2: it is not UTF-8");
+    assert_refused(&lin(&args, ""), &args, "lin-latin1.log, line 2: the operation holds U+FFFD");
 }

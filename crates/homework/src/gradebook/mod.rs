@@ -13,9 +13,9 @@ use crate::hand_in::columns::{Column, column, is_like_id, is_like_name, is_mail,
 use crate::identity::given::Given;
 use crate::identity::listed::{self, Listed};
 use crate::intake::class_list::{self, HEADER_ROWS_MAX, known_titles};
-use crate::intake::{decoded, guess_words};
 use crate::marks::{Marks, Rules};
 use crate::replay::check::Checked;
+use crate::text::{decode, guess_words};
 use engine::i18n::{Lang, say};
 use sheet::Sheet;
 use std::collections::BTreeMap;
@@ -90,7 +90,7 @@ impl Gradebook {
             }
             csv => {
                 let mut sheet = Sheet::read(&csv?.unwrap_or_default(), lang)?;
-                sheet.guessed = decoded(bytes).and_then(|(_, guessed)| guessed);
+                sheet.guessed = decode(bytes).unless_binary().and_then(|it| it.guess());
                 sheet
             }
         };

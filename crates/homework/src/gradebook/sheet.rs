@@ -2,7 +2,7 @@
 
 use crate::intake::bounds::{self, Excess, Size};
 use crate::intake::rows::{ENDS, SEPARATORS, line_cells};
-use crate::intake::{decoded, encoding_of};
+use crate::text::decode;
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
 use engine::i18n::{Lang, say};
 use std::collections::BTreeMap;
@@ -27,18 +27,18 @@ pub struct Sheet {
 
 impl Sheet {
     pub fn read(bytes: &[u8], lang: Lang) -> Result<Self, String> {
-        let Some(((text, guessed), (encoding, _))) = decoded(bytes).zip(encoding_of(bytes)) else {
+        let Some(decoded) = decode(bytes).unless_binary() else {
             return Err(say!(lang, "it is no CSV file; save it as CSV", "它不是 CSV 文件；请另存为 CSV"));
         };
         let mut sheet = Self {
             records: Vec::new(),
             starts: Vec::new(),
-            separator: separator(&text),
-            text: text.into_owned(),
+            separator: separator(&decoded.text),
             bytes: bytes.to_vec(),
-            encoding,
+            encoding: decoded.encoding.unwrap_or(encoding_rs::UTF_8),
             has_byte_order_mark: Encoding::for_bom(bytes).is_some(),
-            guessed,
+            guessed: decoded.guess(),
+            text: decoded.text.into_owned(),
         };
         sheet.parse().map_err(|excess| excess.words(lang))?;
         Ok(sheet)

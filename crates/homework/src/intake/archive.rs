@@ -1,7 +1,7 @@
 //! ZIP files: archives, and the workbooks and documents that are made as one.
 
 use super::markup::with_targets;
-use super::text::guessed_encoding;
+use crate::text::guessed_encoding;
 use engine::i18n::{Lang, say};
 use std::io::{Cursor, Read};
 use zip::ZipArchive;

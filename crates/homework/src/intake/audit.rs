@@ -1,8 +1,8 @@
 //! Finds every whole link in a file without understanding its format, so that a reader cannot lose one in silence.
 
 use super::archive::{Archive, UnpackBudget};
-use super::decoded;
 use super::links::{body, unwrapped, whole_besides};
+use crate::text::decode;
 use data_encoding::BASE64_MIME;
 use engine::i18n::Lang;
 use html_escape::decode_html_entities;
@@ -25,7 +25,7 @@ impl<'a> Audit<'a> {
 
     /// Searches a part of the file as it is, without its tags, and with its Base64 decoded.
     pub fn search(&mut self, bytes: &[u8]) {
-        let text = decoded(bytes).map_or_else(|| String::from_utf8_lossy(bytes), |it| it.0);
+        let text = decode(bytes).text;
         self.search_markup(&text);
         self.search_packed(bytes);
         let is_base64 =

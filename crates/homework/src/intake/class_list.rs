@@ -3,9 +3,10 @@
 use super::archive::{Archive, Refusal, UnpackBudget};
 use super::lines::Tasks;
 use super::table::Table;
-use super::{decoded, markup, workbook};
+use super::{markup, workbook};
 use crate::hand_in::Columns;
 use crate::hand_in::columns::{Column, column};
+use crate::text::decode;
 use engine::i18n::{Lang, say};
 use std::collections::BTreeSet;
 
@@ -32,7 +33,7 @@ pub(crate) fn as_csv(bytes: &[u8], lang: Lang) -> Result<Option<Vec<u8>>, String
             Refusal::Damaged => unread(),
         })?;
     } else {
-        let (text, _) = decoded(bytes).filter(|_| !bytes.starts_with(b"%PDF")).ok_or_else(unread)?;
+        let text = decode(bytes).unless_binary().filter(|_| !bytes.starts_with(b"%PDF")).ok_or_else(unread)?.text;
         match text.trim_start() {
             text if text.starts_with('<') && markup::is_markup(text) => _ = markup::read_table(text, &mut table),
             text if text.starts_with("<?xml") => return Err(unread()),

@@ -82,7 +82,7 @@ fn header_of(text: &str) -> Option<(usize, char, Option<[usize; 3]>)> {
 
 /// Gives a table the rows of a JSON list of objects. Returns whether the text was taken for such a list.
 pub(crate) fn read_json(text: &str, table: &mut Table<'_>) -> bool {
-    let text = text.trim_start_matches('\u{feff}').trim_start();
+    let text = text.trim_start();
     if !text.starts_with('[') || serde_json::from_str::<IgnoredAny>(text).is_err() {
         return false;
     }

@@ -1,40 +1,37 @@
 //! The formats that are not read, each with what to ask for instead.
 
+use crate::text::format_of;
 use engine::i18n::{Lang, say};
-
-const PACKED: [(&[u8], &str); 6] = [
-    (b"\x1f\x8b", "gzip (.tar.gz, .tgz, .gz)"),
-    (b"7z\xbc\xaf\x27\x1c", "7z"),
-    (b"Rar!\x1a\x07", "RAR"),
-    (b"\xfd7zXZ", "xz"),
-    (b"BZh91AY", "bzip2"),
-    (b"\x28\xb5\x2f\xfd", "zstd"),
-];
-const PICTURES: [&[u8]; 3] = [b"\x89PNG", b"\xff\xd8\xff", b"GIF8"];
-/// Where a tar archive says what it is.
-const TAR_MARK_AT: usize = 257;
 
 /// Why a file with these bytes is not read; `None` if its format is none of these.
 pub fn refusal(bytes: &[u8], lang: Lang) -> Option<String> {
-    let is_tar = bytes.get(TAR_MARK_AT..).is_some_and(|it| it.starts_with(b"ustar\0") || it.starts_with(b"ustar  \0"));
-    let packed = PACKED.iter().find(|(mark, _)| bytes.starts_with(mark));
-    if let Some(format) = packed.map(|it| it.1).or(is_tar.then_some("tar")) {
+    let extension = format_of(bytes)?;
+    let packed = match extension {
+        "gz" => Some("gzip (.tar.gz, .tgz, .gz)"),
+        "rar" => Some("RAR"),
+        "bz2" => Some("bzip2"),
+        "zst" => Some("zstd"),
+        "7z" | "xz" | "tar" => Some(extension),
+        _ => None,
+    };
+    if let Some(format) = packed {
         return Some(say!(
             lang,
             "it is packed with {format}, which is not read; unpack it, or ask for a ZIP file",
             "它是 {format} 压缩包，无法读取；请先解压，或请对方改交 ZIP 文件"
         ));
     }
-    if bytes.starts_with(b"\xd0\xcf\x11\xe0") {
+    // These share one container, and its signature.
+    if matches!(extension, "doc" | "xls" | "ppt" | "msi") {
         return Some(say!(
             lang,
             "it is an XLS, DOC or MSG file of Microsoft Office, or has a password, and is not read; save it as XLSX, DOCX or EML",
             "它是 Microsoft Office 的 XLS、DOC 或 MSG 文件，或设有密码，无法读取；请另存为 XLSX、DOCX 或 EML"
         ));
     }
-    let format = match bytes {
-        _ if bytes.starts_with(b"%PDF") => lang.pick("a PDF", " PDF 文件"),
-        _ if PICTURES.iter().any(|mark| bytes.starts_with(mark)) => lang.pick("a picture", "图片"),
+    let format = match extension {
+        "pdf" => lang.pick("a PDF", " PDF 文件"),
+        "png" | "jpg" | "gif" => lang.pick("a picture", "图片"),
         _ => return None,
     };
     Some(say!(

@@ -7,7 +7,7 @@ use serde::de::IgnoredAny;
 
 /// Whether a text is JSON rather than a list of lines.
 fn is_json(text: &str) -> bool {
-    let text = text.trim_start_matches('\u{feff}').trim_start();
+    let text = text.trim_start();
     let inside = text.strip_prefix('{').map(str::trim_start);
     inside.is_some_and(|inside| inside.starts_with(['"', '}']))
 }

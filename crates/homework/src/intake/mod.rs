@@ -20,13 +20,10 @@ pub(crate) mod programs;
 mod reader;
 pub(crate) mod rows;
 mod table;
-mod text;
 mod workbook;
 
 pub use crate::hand_in::{Columns, Doubt, HandIn, Note, Pile, Remedy, Student};
 pub use archive::{ARCHIVE_BYTES_MAX, DEPTH_MAX, FILE_BYTES_MAX, FILES_MAX, UNPACKED_BYTES_MAX};
-pub use text::decoded as decoded_text;
-pub(crate) use text::{decoded, encoding_of, guess_words};
 
 use crate::hand_in::RawHandIn;
 use crate::hand_in::who::{Receipts, Who};

@@ -1,6 +1,6 @@
 //! Files of Python: which assignment each is for.
 
-use super::decoded;
+use crate::text::decode;
 use workshop::{ID, LISTED, SourceError, clean_source};
 
 /// The name of a file without its folders and without `.py`; `None` if it has another ending.
@@ -71,7 +71,7 @@ fn in_name(stem: &str) -> Option<&'static str> {
 
 /// The program in a file, in whatever encoding and with whatever line ends it was saved.
 pub fn source(bytes: &[u8]) -> Result<String, SourceError> {
-    clean_source(&decoded(bytes).ok_or(SourceError::NotText)?.0)
+    clean_source(&decode(bytes).unless_binary().ok_or(SourceError::NotText)?.text)
 }
 
 #[cfg(test)]

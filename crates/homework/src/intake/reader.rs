@@ -11,11 +11,12 @@ use super::lines::find_hand_ins;
 use super::rows::is_or_was_link;
 use super::table::Table;
 use super::{
-    Intake, SkipKind, Skipped, Unread, decoded, delimited, formats, inbox, is_systems_own, links, mail, markup,
-    programs, workbook,
+    Intake, SkipKind, Skipped, Unread, delimited, formats, inbox, is_systems_own, links, mail, markup, programs,
+    workbook,
 };
 use crate::hand_in::who::Who;
 use crate::hand_in::{Doubt, Note, RawHandIn, Row};
+use crate::text::{decode, guess_words};
 use engine::i18n::say;
 
 /// Where a file lies: its name, how deep it is packed, and whose it is by the mail or the receipt around it.
@@ -100,7 +101,7 @@ impl Intake<'_> {
         if let Some((sender, parts)) = mail::read(&with_line_feeds) {
             return self.mail(Location { who: sender.as_ref().or(location.who), ..location }, parts);
         }
-        let Some((text, guessed)) = decoded(bytes) else {
+        let Some(decoded) = decode(bytes).unless_binary() else {
             let why = say!(
                 lang,
                 "it has a NUL byte, so it is not read as text; if it is a text, remove such bytes and save it as UTF-8",
@@ -108,15 +109,16 @@ impl Intake<'_> {
             );
             return self.skip(location, &why, SkipKind::Empty);
         };
+        let text = &decoded.text;
         // Students rename a program if their platform refuses `.py`, so check its first line too.
-        if programs::has_head(head(&text)) && find_hand_ins(&text, self.tasks).is_empty() {
+        if programs::has_head(head(text)) && find_hand_ins(text, self.tasks).is_empty() {
             return self.program(location, bytes);
         }
-        if let Some(encoding) = guessed {
-            self.note(location, false, &super::guess_words(encoding, lang));
+        if let Some(encoding) = decoded.guess() {
+            self.note(location, false, &guess_words(encoding, lang));
         }
         let skipped = self.skipped.len();
-        self.text(location, &text)?;
+        self.text(location, text)?;
         // A picture may show a link, and a program may lack its first line.
         let may_be_work = ["<img", "def on_", "run="].iter().any(|it| text.contains(it));
         for one in self.skipped[skipped..].iter_mut().filter(|it| it.kind == SkipKind::Empty && !may_be_work) {
@@ -139,7 +141,7 @@ impl Intake<'_> {
     }
 
     fn program(&mut self, location: Location<'_>, bytes: &[u8]) -> Result<(), String> {
-        let text = decoded(bytes).map(|(text, _)| text).unwrap_or_default();
+        let text = decode(bytes).unless_binary().map(|it| it.text).unwrap_or_default();
         let Some(id) = programs::assignment(location.path, &text, self.assignments) else {
             let why = say!(
                 self.lang,

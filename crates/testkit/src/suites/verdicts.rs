@@ -1,7 +1,7 @@
 //! Checks that monitors report no false success in runs whose faults are never repaired.
 //!
 //! An *eventually* property is `Witnessed` once its monitor has seen it come true. Times are in *paces*: multiples of
-//! `Playable::pace`, the time that the lesson's system takes to recover from a fault.
+//! `Session::pace`, the time that the lesson's system takes to recover from a fault.
 
 use crate::Tested;
 use crate::seeds::seeds;

@@ -73,7 +73,7 @@ pub struct Restored {
 
 fn parse(text: &str, lang: Lang) -> Result<File, String> {
     let strings = CourseStrings::of(lang);
-    match serde_json::from_str::<File>(text.trim_start_matches('\u{feff}')) {
+    match serde_json::from_str::<File>(text) {
         Ok(file) if file.format == FORMAT && file.version == VERSION => Ok(file),
         Ok(file) if file.format == FORMAT && file.version > VERSION => Err(StoryStrings::of(lang).newer.to_owned()),
         Err(error) if text.contains(FORMAT) => {

@@ -15,6 +15,7 @@ mod tables;
 mod work;
 
 use crate::homework::syllabus::Syllabus;
+use crate::homework::text;
 use crate::i18n::Lang;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::lab::worker::{Post, Working};
@@ -30,11 +31,9 @@ pub struct ClassParts {
     pub exam: fn(String, Lang) -> Html,
     /// Grades in a thread, given the order and the way to post news.
     pub work: fn(Vec<u8>, Post) -> Working,
-    pub decode: Decode,
+    /// [`text::decode`], with the tables of all encodings.
+    pub decode: fn(&[u8]) -> text::Decoded<'_>,
 }
-
-/// Gives the text of a file, and the name of its encoding if that had to be guessed.
-type Decode = fn(&[u8]) -> Option<(std::borrow::Cow<'_, str>, Option<&'static str>)>;
 
 /// Filled by the chunk `class`.
 pub(in crate::ui) static CLASS_SLOT: Slot<ClassParts> = Slot::new();
@@ -44,6 +43,6 @@ pub static CLASS: ClassParts = ClassParts {
     grading: |syllabus, on_course, lang| html! { <grading::Grading syllabus={syllabus.clone()} {on_course} {lang} /> },
     package: |syllabus, lang| html! { <package::SavePackage syllabus={syllabus.clone()} {lang} /> },
     exam: |query, lang| html! { <exam::ExamEditor {query} {lang} /> },
-    decode: crate::homework::intake::decoded_text,
+    decode: text::decode,
     work: |order, post| Box::pin(work::in_thread(order, post)),
 };

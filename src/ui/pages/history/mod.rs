@@ -8,15 +8,14 @@ mod worker;
 
 pub use worker::{Post, check};
 
-use crate::histories::{DRAWN_MAX, LinModel, Object, decoded};
+use crate::histories::{DRAWN_MAX, LinModel, Object};
 use crate::i18n::{Lang, fill};
 use crate::strings::{HistoryStrings, Strings};
 use crate::ui::browser::focus::come_to;
 use crate::ui::lab::background::{Background, Said, Task};
 use examples::{EXAMPLES, FORMATS};
-use js_sys::Uint8Array;
 use manual_order::{ManualOrder, Move};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, File, HtmlElement, HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement};
 use worker::{Finding, News};
 use yew::prelude::*;
@@ -243,8 +242,7 @@ impl HistoryPage {
         }
         let (link, round) = (ctx.link().clone(), self.round);
         spawn_local(async move {
-            let buffer = JsFuture::from(file.array_buffer()).await.ok();
-            let text = buffer.and_then(|it| decoded(Uint8Array::new(&it).to_vec()));
+            let text = super::text_file::text_without_guess(&file).await;
             link.send_message(Msg::Read(round, file.name(), text));
         });
     }

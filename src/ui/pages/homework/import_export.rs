@@ -6,7 +6,7 @@ use crate::i18n::{Lang, Text, fill};
 use crate::strings::LabStrings;
 use js_sys::Array;
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::{JsFuture, spawn_local};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Blob, File, HtmlInputElement, Url};
 use yew::prelude::*;
 
@@ -118,12 +118,15 @@ async fn import_file(file: &File, lang: Lang) -> (bool, String) {
     if file.size() > BYTES_MAX as f64 {
         return (false, lab.import_oversized.to_owned());
     }
-    let text = JsFuture::from(file.text()).await.ok();
-    let Some(text) = text.and_then(|text| text.as_string()) else {
+    let Some((text, guess)) = crate::ui::pages::text_file::text_of(file).await else {
         return (false, lab.import_unread.to_owned());
     };
     match file::read(&text) {
-        Ok(homework) => (true, import_summary(storage::take(&homework).await, lang)),
+        Ok(homework) => {
+            let remark = guess.map(|encoding| fill(crate::strings::StoryStrings::of(lang).guessed, &[encoding]));
+            let summary = import_summary(storage::take(&homework).await, lang);
+            (true, Vec::from_iter([summary].into_iter().chain(remark)).join(" "))
+        }
         Err(Refusal::Oversized) => (false, lab.import_oversized.to_owned()),
         Err(Refusal::Foreign) => (false, lab.import_foreign.to_owned()),
         Err(Refusal::Newer) => (false, lab.import_newer.to_owned()),
