@@ -191,7 +191,8 @@ async function answer(request, url) {
   if (HASH.test(url.pathname)) return unchanging(request);
   const saved = await savedFor(request, url);
   if (!saved) return fetch(request);
-  const fresh = fetch(request).then(async (response) => {
+  // A host that sends no Cache-Control would let the browser answer with the release before.
+  const fresh = fetch(request, { cache: 'no-cache' }).then(async (response) => {
     // A host can stall in the middle of a file, too.
     await response.clone().arrayBuffer();
     const isStandIn = request.mode !== 'navigate' && /\.(css|js|svg|txt)$/.test(url.pathname) && /html/.test(response.headers.get('content-type'));

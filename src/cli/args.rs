@@ -450,6 +450,9 @@ pub(super) struct GradeArgs {
     /// Print JSON.
     #[arg(long)]
     pub json: bool,
+    /// Write the result to this file instead of standard output. If there is no result, the file stays as it is.
+    #[arg(long, value_name = "FILE")]
+    pub output: Option<PathBuf>,
 }
 
 /// How the schemes place keys, for `netsplit hash --help`: enough to write them anew.

@@ -60,6 +60,16 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
         let cautions = [marks.cautions(lang()), cells.unwrap_or_default()].concat();
         let warnings = marks.copies(lang()).into_iter().chain(cautions);
         warnings.chain(unfilled).for_each(|words| warn(&words));
+        // Only now, since the file may be one that was just read.
+        if let Some(path) = &args.output {
+            *output = Output::file(path).map_err(|error| {
+                let (name, error) = (file_words(path), io_words(&error));
+                Failure::Input(say!(
+                    "{name} cannot be written: {error}; close it if it is open, or give another `--output`",
+                    "无法写入 {name}：{error}；如果它已打开，请先关闭，或换一个 `--output`"
+                ))
+            })?;
+        }
         match column_to_fill {
             Some((class_list, column)) => output.text(&class_list.filled_file(column, &marks, &scale))?,
             None => print(args, (&pile, &checked, &marks), output)?,

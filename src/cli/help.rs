@@ -199,6 +199,7 @@ const ARGUMENTS: &[(&str, &str, &str)] = &[
     ("grade", "count_shared_runs", "分不清是学生的还是题目自带的运行，一律计分。"),
     ("grade", "ignore_shared_runs", "这类运行一律不计分。"),
     ("grade", "same_student", "填写这个学号的人都算作同一名学生，不论姓名写法如何。按提示写成 `A=B` 时，把对不上名单的作业 A 计入名单中的学生 B 名下。可以多次给出。"),
+    ("grade", "output", "把结果写入这个文件，而不是标准输出。如果没有结果，文件保持原样。"),
     ("grade", "seeds", "检查程序所用的种子：含 A，不含 B；不写则为 0..500。"),
     (
         "hash",

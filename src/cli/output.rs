@@ -1,15 +1,17 @@
-//! Standard output: locked, buffered, coloured only on a terminal.
+//! Where results go: standard output, which is buffered and coloured only on a terminal, or a file.
 
 use super::words::say;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use serde_json::Value;
 use std::borrow::Cow;
-use std::io::{self, BufWriter, IsTerminal, StdoutLock, Write};
+use std::fs::File;
+use std::io::{self, BufWriter, IsTerminal, Write};
+use std::path::Path;
 use unicode_width::UnicodeWidthStr;
 
 /// Where results go.
 pub(super) struct Output {
-    out: BufWriter<StdoutLock<'static>>,
+    out: BufWriter<Box<dyn Write>>,
     coloured: bool,
 }
 
@@ -23,7 +25,12 @@ pub(super) enum Colour {
 
 impl Output {
     pub fn stdout() -> Self {
-        Self { coloured: is_coloured(), out: BufWriter::new(io::stdout().lock()) }
+        Self { coloured: is_coloured(), out: BufWriter::new(Box::new(io::stdout().lock())) }
+    }
+
+    /// Creates the file, or empties it.
+    pub fn file(path: &Path) -> io::Result<Self> {
+        Ok(Self { coloured: false, out: BufWriter::new(Box::new(File::create(path)?)) })
     }
 
     pub fn line(&mut self, line: &str) -> io::Result<()> {

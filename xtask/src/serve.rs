@@ -27,7 +27,7 @@ pub fn serve(tree: &Tree, port: u16, release: bool) -> Result<(), String> {
 
     run::announce(
         "The site",
-        "trunk builds and serves it; the first build compiles all it depends on (5 to 12 minutes on two cores)",
+        "trunk builds and serves it; the first build compiles all it depends on (about 5 minutes on two cores)",
     );
     let dist = tree.path(DIST);
     std::fs::create_dir_all(&dist).map_err(|error| format!("cannot make {DIST}: {error}"))?;

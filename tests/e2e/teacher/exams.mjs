@@ -57,6 +57,13 @@ export default {
     assert.match(onPaper, /^<b>Q&A<\/b>\s+Version A.*12 March.*12 in all.*No books\.\nNo phones.*A-4\./s);
     assert.doesNotMatch(onPaper, /Replace|Answer key|practice=|Version B/);
     await page.emulateMedia({ media: null });
+    const addressAfter = (event) => page.evaluate(async (event) => {
+      globalThis.dispatchEvent(new Event(event));
+      await Promise.resolve();
+      return globalThis.location.hash;
+    }, event);
+    assert.equal(await addressAfter('beforeprint'), '#/teach/exam?', 'a printed header would open the key');
+    assert.match(await addressAfter('afterprint'), /[?&]q=/);
 
     await page.getByRole('button', { name: 'Version B', exact: true }).click();
     await page.getByRole('button', { name: 'Print version B' }).waitFor();

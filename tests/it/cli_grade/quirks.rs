@@ -92,3 +92,17 @@ fn a_run_that_falls_short_of_its_tasks_text_solves_nothing() {
         assert!(row[2] == "no" && row[3].contains("does not do what the task asks"), "{row:?}");
     }
 }
+
+#[test]
+fn a_gradebook_is_filled_in_its_own_file_and_a_refusal_leaves_that_alone() {
+    let (work, folder) = ("tests/it/cli_grade/cases/quirks/ids.csv", tempfile::tempdir().unwrap());
+    let book = folder.path().join("book.csv").display().to_string();
+    std::fs::copy("tests/it/cli_grade/cases/quirks/mac-roman-book.csv", &book).unwrap();
+    let fill =
+        |column, file| grade(&[work, "--into", &book, "--column", column, "--course", COURSE, "--output", file], b"");
+    let before = std::fs::read(&book).unwrap();
+    assert_eq!((fill("99", &book).status.code(), std::fs::read(&book).unwrap()), (Some(2), before));
+    assert!(text(&fill("3", "no-such-folder/book.csv").stderr).contains("no-such-folder/book.csv cannot be written"));
+    assert_eq!(fill("3", &book).stdout, b"");
+    assert_eq!(std::fs::read(&book).unwrap(), filled("ids.csv", "mac-roman-book.csv", "3").0);
+}

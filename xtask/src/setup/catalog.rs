@@ -188,6 +188,7 @@ pub const BINARYEN: Tool = Tool {
     releases: releases! {
         "https://github.com/WebAssembly/binaryen/releases/download/version_132/binaryen-version_132-", nested: true,
         "linux" "x86_64" "x86_64-linux.tar.gz" "195ddc94f9bc89f45abdabb0b9eea86023d727ba90eac8b35b80f2544fc30572",
+        "linux" "aarch64" "aarch64-linux.tar.gz" "c58562417836c5d0493d89bdefc434933bdc097db641b483df86bcfa557a107f",
         "macos" "x86_64" "x86_64-macos.tar.gz" "40c3de90bb3766bd0282a895e139a6f50253dba49b4f5bb89e66faca162d832e",
         "macos" "aarch64" "arm64-macos.tar.gz" "98aad827847af7ef990ed7098d885725c8e5b5aae75073403635617ae4e259aa",
         "windows" "x86_64" "x86_64-windows.tar.gz" "2089428ec98c899b45ee5d00636ddd6e2da8636cc473ef50b165cc25793ef7cb",

@@ -66,7 +66,8 @@ fn restoring_adds_what_is_missing_and_replaces_nothing() {
     let mine = restored(&page);
     assert_eq!(lists(mine), FILE);
     let changed = format!("\u{feff}{}", FILE.replace("retry", "raft").replace('\n', "\r\n"));
-    assert_eq!(mine.restore(&changed), Ok(Restored { added: 1, known: 3, errors: Vec::new() }));
+    let decoded = crate::homework::text::decode(changed.as_bytes());
+    assert_eq!(mine.restore(&decoded.text), Ok(Restored { added: 1, known: 3, errors: Vec::new() }));
     assert_eq!(distinct_names(&all(mine), EN), ["One (version 1)", "Two", "One (version 2)", "故事", "Shop"]);
 }
 

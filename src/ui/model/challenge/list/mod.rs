@@ -19,7 +19,8 @@ mod voter;
 use super::progress::Progress;
 use super::{Challenge, Words};
 
-/// Each group's title and challenges, in order. Each group takes more moves than the one before.
+/// Each group's title and challenges, in order.
+/// The mean of the moves in each challenge's longest round rises from group to group.
 pub static GROUPS: [(Words, &[&Challenge]); 4] = [
     (
         ("Ordinary back ends", "普通的后端"),

@@ -40,10 +40,6 @@ impl ExamEditor {
                             "每套试卷单独打印：请在预览中选择。参考答案包含各套试卷。",
                         ) }</small>
                     }
-                    <small class="quiet">{ lang.pick(
-                        "Print without the browser’s headers and footers: this page’s address opens the key.",
-                        "打印时请关闭浏览器的页眉和页脚：通过本页的地址可以打开参考答案。",
-                    ) }</small>
                 </div>
                 <h2>{ lang.pick("For Moodle", "Moodle 题库") }</h2>
                 <div class="beside__row">

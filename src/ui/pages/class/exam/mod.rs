@@ -51,8 +51,8 @@ pub struct ExamEditor {
     /// The row that was replaced last, to tell a screen reader.
     replaced: Option<usize>,
     random: Random,
-    /// Listens for the browser's own Print command, which also saves the exam as final.
-    _printing: Option<EventListener>,
+    /// Listens for the start and the end of printing, also by the browser's own command.
+    _printing: Option<[EventListener; 2]>,
 }
 
 /// A lesson's practice, and its prose in both languages.
@@ -70,6 +70,8 @@ pub enum Message {
     SavePaper(Part),
     SaveBank(Scope),
     HandOut,
+    BeforePrint,
+    AfterPrint,
 }
 
 #[derive(Clone)]
@@ -202,9 +204,11 @@ impl Component for ExamEditor {
             // An empty query just begins a new exam, without an error.
             Err(why) => (Exam::new(*lang), names_course(query).then_some(why)),
         };
-        let link = ctx.link().clone();
         let listen = |window: web_sys::Window| {
-            EventListener::new(&window, "beforeprint", move |_| link.send_message(Message::HandOut))
+            [("beforeprint", Message::BeforePrint), ("afterprint", Message::AfterPrint)].map(|(event, message)| {
+                let link = ctx.link().clone();
+                EventListener::new(&window, event, move |_| link.send_message(message.clone()))
+            })
         };
         let mut editor = Self {
             lessons: lessons::abouts().iter().copied().filter(|about| exam.lessons().contains(&about.id)).collect(),
@@ -258,8 +262,14 @@ impl Component for ExamEditor {
                 };
                 self.save(name, &moodle::file(&self.exam, &self.catalog, scope))
             }
-            Message::HandOut if self.exam.rows.is_empty() => {}
+            Message::HandOut | Message::BeforePrint | Message::AfterPrint if self.exam.rows.is_empty() => {}
             Message::HandOut => self.hand_out(),
+            Message::BeforePrint => {
+                self.hand_out();
+                // Browsers print the address in a page's margin, and with its query it opens the key.
+                site_url::replace(ADDRESS);
+            }
+            Message::AfterPrint => site_url::replace(&[ADDRESS, &self.exam.query()].concat()),
         }
         true
     }
