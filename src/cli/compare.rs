@@ -23,6 +23,11 @@ pub(super) fn compare(args: &CompareArgs, output: &mut Output) -> Result<Outcome
     };
     let mut runs = compared.begin(args.seed.unwrap_or(compared.seed));
     runs.advance(args.until, u32::MAX);
+    for (name, (run, _)) in names.iter().zip(runs.sides()) {
+        for warning in run.old_rules_warnings(lang()) {
+            warn(&say!("{name}: {warning}", "{name}：{warning}"));
+        }
+    }
     if args.json {
         output.json(&report_json(&names, &runs))?;
     } else {

@@ -130,6 +130,14 @@ fn a_run_or_a_search_in_an_old_edition_says_so_on_standard_error() {
     }
 }
 
+#[test]
+fn a_comparison_names_the_run_that_has_an_old_edition() {
+    let old = RELEASED.lines().find(|row| row.starts_with("raft ")).unwrap().rsplit(' ').next().unwrap();
+    let new = played(lessons::find("raft").unwrap(), "1s end").link().unwrap();
+    let errors = String::from_utf8(program().args(["compare", &new, old]).output().unwrap().stderr).unwrap();
+    assert!(errors.contains("2: raft: This run follows edition 1") && !errors.contains("1: raft"), "{errors}");
+}
+
 fn any_act() -> impl Strategy<Value = String> {
     let repetition = prop::sample::select(&["", "", "", "every 150ms: ", "every 150ms undo 70ms: "][..]);
     let fault = prop::sample::select(&["slow # 300ms", "slow # 0s", "drift # +30%", "drift # 0%"][..]);
