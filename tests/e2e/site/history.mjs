@@ -1,6 +1,7 @@
 // The page that checks a recorded history.
 
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
 import { findings, wear } from './access.mjs';
 import { PHONE } from '../support/browser.mjs';
 import { switchLanguage } from './languages.mjs';
@@ -111,6 +112,8 @@ async function readsFiles(page) {
   await drop(page, ' ', (8 << 20) + 1);
   await status(page, 'larger than 8 MiB');
   await choose(page, [0x1f, 0x8b, 0xff]);
+  await status(page, 'contains no operation');
+  await choose(page, gzipSync(together('write', [1])));
   await status(page, 'cannot be read as text');
   await choose(page, Array.from({ length: 5000 }, (_, n) => together('write', [n])).join('') + together('read', [7]));
   await page.getByText('of 5001 operations').waitFor();
