@@ -146,6 +146,20 @@ fn a_story_that_can_not_go_on_says_so_at_once() {
 }
 
 #[test]
+fn a_story_that_goes_in_circles_is_stuck_until_it_is_repaired() {
+    let hashing = lessons::find("consistent-hashing").expect("the lesson is there");
+    let mut runs = tracks(hashing).into_iter().map(|params| open(hashing, &params, 1));
+    let mut run = runs.find(|run| run.story().iter().any(|step| step.id == "neighbours")).expect("the story is there");
+    run.set_questions(false);
+    press(&mut run);
+    // The next card reads three keys of this node in turn, and begins again when they fail.
+    run.inject(Input::node(NodeId(1), NodeFault::Crash)).expect("it is up");
+    let pressed = press(&mut run).expect("the story is not at its end");
+    assert_eq!((pressed.id, pressed.driven), ("neighbours", Driven::Stuck));
+    assert_eq!(finish_story(&mut run), None);
+}
+
+#[test]
 fn what_is_worth_seeing_is_played_to_and_ends_where_a_leap_would() {
     let (mut events, mut played_visibly) = (0, 0);
     for entry in lessons::all() {

@@ -22,6 +22,9 @@ pub const MESSAGE_US_MIN: u64 = 800_000;
 const CAUGHT_PPM: u32 = 450_000;
 /// How far the drive looks ahead for the next step before reporting it as unreachable.
 const STEPS_AHEAD: u32 = 60_000;
+/// How often one drive performs the same act. A story that asks for it again goes in circles, as when it reads key after
+/// key from a crashed node.
+const SAME_ACT_MAX: usize = 3;
 /// How far it looks for the next message.
 const STEPS_NEAR: u32 = 1_000;
 /// The longest that messages are followed one by one, in microseconds of real time: after that, the rest of a step is
@@ -82,8 +85,8 @@ pub struct Drive {
     step: usize,
     /// The step count and the time of the target, if that is an event instead of a step of the story.
     event: Option<(u32, Micros)>,
-    /// The story's act for this step, once performed.
-    done: Option<Input>,
+    /// The story's acts for this step that were performed, in order.
+    done: Vec<Input>,
     /// The lookahead all the way to the step; valid until the world is changed.
     ahead: Option<Ahead>,
     /// A short lookahead, taken from a later moment.
@@ -121,7 +124,7 @@ impl Drive {
         Self {
             step,
             event,
-            done: None,
+            done: Vec::new(),
             ahead: None,
             near: None,
             rest: 0,
@@ -172,10 +175,14 @@ impl Drive {
         if self.is_there(run) {
             return Driven::Arrived;
         }
-        if let Some(act) = self.act(run)
+        let act = self.act(run);
+        if self.done.iter().filter(|done| Some(*done) == act.as_ref()).count() >= SAME_ACT_MAX {
+            return Driven::Stuck;
+        }
+        if let Some(act) = act
             && run.inject(act.clone()).is_ok()
         {
-            self.done = Some(act);
+            self.done.push(act);
             self.look_again();
             let progress = self.progress(run);
             if progress != Driven::Going {
@@ -229,7 +236,7 @@ impl Drive {
     fn act(&mut self, run: &Session) -> Option<Input> {
         let act = self.offered(run)?;
         // After a rewind or an earlier act, the step may come without this act.
-        let may_be_needless = run.status().in_past || self.done.is_some();
+        let may_be_needless = run.status().in_past || !self.done.is_empty();
         if may_be_needless && self.ahead(run).story.is_some() {
             return None;
         }
@@ -242,19 +249,19 @@ impl Drive {
     /// The act that the story offers and has not yet performed.
     fn offered(&self, run: &Session) -> Option<Input> {
         let act = run.story().get(self.step)?.act.clone();
-        act.filter(|act| self.done.as_ref() != Some(act))
+        act.filter(|act| self.done.last() != Some(act))
     }
 
     /// The lookahead all the way to the step.
     fn ahead(&mut self, run: &Session) -> Ahead {
         // `begin` has looked for a question. Once the drive has moved, that is repeated with each new lookahead.
-        let has_moved = self.done.is_some() || self.driven_us > 0;
+        let has_moved = !self.done.is_empty() || self.driven_us > 0;
         if self.ahead.is_none() && self.event.is_none() && has_moved {
             self.asks = self.asks.map(|_| run.look_for_question(STEPS_AHEAD));
         }
         let look = || match self.event {
             Some((_, at)) => Ahead { story: Some(at), ..run.ahead(None, STEPS_NEAR) },
-            None => run.ahead(self.done.as_ref(), STEPS_AHEAD),
+            None => run.ahead(self.done.last(), STEPS_AHEAD),
         };
         *self.ahead.get_or_insert_with(look)
     }
@@ -268,7 +275,7 @@ impl Drive {
         if let Some(near) = known.last().filter(is_yet_to_come) {
             return near;
         }
-        let near = Ahead { from: whole.from, story: whole.story, ..run.ahead(self.done.as_ref(), STEPS_NEAR) };
+        let near = Ahead { from: whole.from, story: whole.story, ..run.ahead(self.done.last(), STEPS_NEAR) };
         self.near = Some(near);
         near
     }
