@@ -1,5 +1,6 @@
 //! `netsplit grade`: its rows for lists of links and for exported homework, and the helpers of the modules below.
 
+mod classes;
 mod clues;
 mod downloads;
 mod folders;
