@@ -18,9 +18,11 @@ const WORDS = {
     full: 'Full screen',
     alone: 'No learning platform answers, so nothing is recorded. Use “Hand in” before you leave.',
     ended: 'The learning platform has ended this visit, so nothing is recorded. Open the activity again.',
+    stale: 'After a break, this page sends no results. This browser keeps the tasks that you solve. To send them, leave the activity and open it again in this browser.',
+    staleWithoutCopy: 'After a break, this page sends no results, and this browser cannot keep them. Use “Hand in”, and send the text to your teacher.',
     refused: 'The learning platform did not record this. Use “Hand in”, and send the text to your teacher.',
-    offline: 'No connection, so this may not be recorded yet. Keep this page open, or open it again later in this browser.',
-    offlineWithoutCopy: 'No connection, so this may not be recorded yet. Keep this page open, or use “Hand in”.',
+    offline: 'No connection, so this may not be recorded yet. If this message stays, open the activity again later in this browser.',
+    offlineWithoutCopy: 'No connection, so this may not be recorded yet. If this message stays, use “Hand in”.',
     noCredit: 'This is a preview or a review, which may not count. Open the activity in the normal way.',
     noRuns: 'The platform takes the score, but not your runs. If your teacher asks for them, use “Hand in”.',
   },
@@ -29,9 +31,11 @@ const WORDS = {
     full: '全屏',
     alone: '没有连上学习平台，成绩不会被记录。离开前请使用“提交”。',
     ended: '学习平台已结束本次访问，成绩不会被记录。请重新打开这个活动。',
+    stale: '本页闲置过一段时间，已停止上报成绩。你完成的任务会保存在这个浏览器中。要上报成绩，请退出这个活动，再用这个浏览器重新打开。',
+    staleWithoutCopy: '本页闲置过一段时间，已停止上报成绩，这个浏览器也无法保存成绩。请使用“提交”，并把文字发给老师。',
     refused: '学习平台没有记下这次成绩。请使用“提交”，并把文字发给老师。',
-    offline: '网络已断开，成绩可能还没有记下。请不要关闭本页，或稍后用这个浏览器再次打开。',
-    offlineWithoutCopy: '网络已断开，成绩可能还没有记下。请不要关闭本页，或使用“提交”。',
+    offline: '网络已断开，成绩可能还没有记下。如果这条提示一直不消失，请稍后用这个浏览器重新打开这个活动。',
+    offlineWithoutCopy: '网络已断开，成绩可能还没有记下。如果这条提示一直不消失，请使用“提交”。',
     noCredit: '当前是预览或复习模式，成绩可能不计入。请以正常方式打开这个活动。',
     noRuns: '学习平台只记录分数，不记录运行过程。如果老师需要，请使用“提交”。',
   },
@@ -41,9 +45,14 @@ const SENDS = 2;
 const PAUSE_MS = 5000;
 const PAUSE_MS_MAX = 60_000;
 const PROBE_MS_MAX = 10_000;
+/** The longest break after which the LMS is still written to: enough to look something up, but hardly to work elsewhere. */
+const BREAK_MS_MAX = 5 * 60_000;
+/** What shows that the student is here. A screen reader or voice control may send only the click. */
+const INPUTS = ['pointerdown', 'click', 'keydown', 'wheel'];
 /** The least height at which a lesson shows its card beside the stage. */
 const HEIGHT_MIN = 360;
-const ATTEMPT = /^netsplit\.attempt\./;
+/** Attempts at quizzes, the latest designs, and the designs that those replaced. */
+const DRAFT = /^netsplit\.(attempt|drafts\.design|replaced\.design)(\.|$)/;
 const SOLVED = /^netsplit\.solved\.([\w-]+)/;
 
 /**
@@ -73,11 +82,26 @@ function initialized(/** @type {Api | undefined} */ api) {
 const course = await (await fetch('course.json')).json();
 const found = apiOf(window) ?? apiOf(window.top?.opener);
 const api = initialized(found);
+/** When the student last used the course, by the wall clock: `performance.now()` may stand still while a laptop sleeps. */
+let used_ms = Date.now();
+
+/**
+ * Whether another device may have written since the launch. An LMS answers from what it read then, so this page cannot
+ * catch up, and any write could undo that work. The next launch sends what is solved from here on.
+ */
+function isStale() {
+  return Math.abs(Date.now() - used_ms) > BREAK_MS_MAX;
+}
+
+function noteUse() {
+  if (!isStale()) used_ms = Date.now();
+}
+
 /** @type {import('./ledger.js').Lms} */
 const lms = {
   get: (name) => String(api?.LMSGetValue(name) ?? ''),
-  set: (name, value) => String(api?.LMSSetValue(name, String(value))) === 'true',
-  commit: () => String(api?.LMSCommit('')) === 'true',
+  set: (name, value) => !isStale() && String(api?.LMSSetValue(name, String(value))) === 'true',
+  commit: () => !isStale() && String(api?.LMSCommit('')) === 'true',
 };
 
 const ledger = new Ledger(lms, course, () => localStorage, location.pathname);
@@ -99,6 +123,8 @@ const post = { isAccepted: ledger.open(), isOffline: false, owed: 0, turn: 0 };
  */
 function trouble() {
   if (!api) return found ? 'ended' : 'alone';
+  const isAllSent = post.owed === 0 && ledger.count === course.tasks.length;
+  if (isStale() && !isAllSent) return ledger.isCopied ? 'stale' : 'staleWithoutCopy';
   if (post.isOffline) return ledger.isCopied ? 'offline' : 'offlineWithoutCopy';
   if (!post.isAccepted) return 'refused';
   if (mayNotCount) return 'noCredit';
@@ -112,6 +138,7 @@ function show() {
   const text = why ? `${score} · ${words[why]}` : score;
   // A screen reader repeats a status that is set again.
   if (status.textContent !== text) status.textContent = text;
+  status.classList.toggle('unsent', isStale() && post.owed > 0);
   button.textContent = words.full;
   document.documentElement.lang = lang;
 }
@@ -134,7 +161,7 @@ function hasFailed() {
 async function deliver() {
   const turn = ++post.turn;
   post.owed = SENDS;
-  for (let pause_ms = PAUSE_MS; api && turn === post.turn; ) {
+  for (let pause_ms = PAUSE_MS; api && turn === post.turn && !isStale(); ) {
     // The LMS's request blocks the page, so it is not made while it is known to fail.
     const isSent = !post.isOffline || (await probe()) !== 'not';
     // From a hidden or closing tab Moodle sends beacons, which keep no order, and answers "true" for each.
@@ -156,15 +183,15 @@ async function deliver() {
 const storage = {
   getItem(/** @type {string} */ key) {
     const lesson = SOLVED.exec(key)?.[1];
-    if (!lesson) return kept.get(key) ?? (ATTEMPT.test(key) ? ledger.attempt(key) : null);
+    if (!lesson) return kept.get(key) ?? (DRAFT.test(key) ? ledger.draft(key) : null);
     const own = [...ledger.solved].filter(([task]) => task.startsWith(`${lesson}/`));
     return own.map(([task, run]) => `${task.slice(lesson.length + 1)}=${run}`).join(' ');
   },
   setItem(/** @type {string} */ key, /** @type {string} */ value) {
     const lesson = SOLVED.exec(key)?.[1];
-    if (ATTEMPT.test(key)) {
-      // As when a browser's storage refuses: the page holds the answers, and warns the student.
-      if (!ledger.keepAttempt(key, value)) throw new Error('The answers cannot be kept.');
+    if (DRAFT.test(key)) {
+      // As when a browser's storage refuses: the page holds the draft, and warns the student.
+      if (!ledger.keepDraft(key, value)) throw new Error('The draft cannot be kept.');
     } else if (!lesson) kept.set(key, value);
     const tasks = lesson ? value.split(' ').map((task) => task.split('=')) : [];
     if (tasks.filter(([id, run = '']) => ledger.solve(`${lesson}/${id}`, run)).length > 0) deliver();
@@ -190,12 +217,23 @@ addEventListener('visibilitychange', () => {
   if (!document.hidden && post.owed > 0) deliver();
 });
 addEventListener('pagehide', () => {
+  // Finishing writes too, and some LMSs then store every value that they hold.
+  if (isStale()) return;
   post.turn += 1;
   // What has arrived is not sent again: by now another device may have written more.
   if (post.owed > 0) ledger.send(hasFailed());
   ledger.close(performance.now());
   api?.LMSFinish('');
 });
+frame.addEventListener('load', () => {
+  for (const type of INPUTS) frame.contentWindow?.addEventListener(type, noteUse, { capture: true, passive: true });
+});
+// A break is announced, but the visit is not finished: an LMS may then close the page, with a task half done.
+const watch = setInterval(() => {
+  if (!isStale()) return;
+  clearInterval(watch);
+  show();
+}, 1000);
 
 // An LMS's frame often ends below the window's edge, and Continue with it. The course takes only the part that is in view.
 new IntersectionObserver((changes) => {

@@ -162,19 +162,19 @@ export class Ledger {
     return added.length > 0;
   }
 
-  /** The student's latest attempt at a quiz. Only the browser keeps that. */
-  attempt(/** @type {string} */ name) {
+  /** The student's unfinished work, such as an attempt at a quiz or a design. Only the browser keeps that. */
+  draft(/** @type {string} */ name) {
     return this.#stored(name);
   }
 
   /**
    * Says whether the browser has kept it.
    * @param {string} name
-   * @param {string} link
+   * @param {string} text
    */
-  keepAttempt(name, link) {
-    this.#note(name, link);
-    return this.#stored(name) === link;
+  keepDraft(name, text) {
+    this.#note(name, text);
+    return this.#stored(name) === text;
   }
 
   /** Begins the visit. It sets no score, because a 0 would stand in the gradebook. Says whether the LMS accepted it. */

@@ -5,14 +5,8 @@
 // several.
 
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
+import { Ledger, hashed, opened, responses, resumed, suspended } from '../support/launcher.mjs';
 import { player, responsesIn, runsIn } from '../support/moodle.mjs';
-
-const sourceOf = (file) => readFile(new URL(`../../../static/scorm/${file}`, import.meta.url), 'utf8');
-const addressOf = (source) => `data:text/javascript;base64,${Buffer.from(source).toString('base64')}`;
-const progress = addressOf(await sourceOf('progress.js'));
-const { hashed, responses, resumed, suspended } = await import(progress);
-const { Ledger } = await import(addressOf((await sourceOf('ledger.js')).replace('./progress.js', progress)));
 
 const TASKS = ['raft/a', 'raft/b', 'raft/c'];
 const COURSE = { query: 'l=raft', tasks: TASKS };
@@ -49,6 +43,9 @@ function check(tracks, runs, tasks = TASKS) {
   assert.deepEqual([...resumed(tracks['cmi.suspend_data']).keys()], tasks);
   assert.deepEqual(runsIn(tracks), lines(runs, tasks));
 }
+
+/** A browser whose storage is full. */
+const fullBrowser = () => ({ getItem: () => null, setItem: () => assert.fail('the storage is full'), removeItem() {} });
 
 /** A seeded generator (linear congruential) of random integers below a bound. */
 function dice(seed) {
@@ -183,6 +180,83 @@ export default {
       assert.deepEqual(runsIn(tracks), lines(runs, runs === SHORT ? ['raft/a', 'raft/c'] : ['raft/c']));
       launch(tracks, laptop);
       check(tracks, runs, ['raft/a', 'raft/c']);
+    }
+  },
+
+  async 'a forgotten tab lowers no score and drops no run, and its win arrives at the next launch'() {
+    const course = { ...COURSE, tasks: [...TASKS, 'raft/d'] };
+    for (const [length, pass] of [[80, 'wait'], [400, 'wait'], [400, 'sleep']]) {
+      const runs = Object.fromEntries(course.tasks.map((task, nth) => [task, runOf(length, nth)]));
+      const [tracks, storage] = [attempt(), browser()];
+      const laptop = await opened(tracks, storage, course);
+      await laptop[pass](3600);
+      const lab = await opened(tracks, browser(), course);
+      for (const task of TASKS) await lab.solve(task, runs[task]);
+      lab.fire('pagehide');
+      const before = { ...tracks };
+      assert.equal(before['cmi.core.score.raw'], '75');
+
+      await laptop.solve('raft/d', runs['raft/d']);
+      assert.equal(tracks['cmi.core.score.raw'], '75');
+      assert.match(laptop.status(), /1 of 4 · After a break.* open it again in this browser/);
+      assert.equal(laptop.isMarked, true);
+      laptop.fire('pagehide');
+      assert.deepEqual(tracks, before);
+
+      assert.equal((await opened(tracks, storage, course)).status(), 'Tasks solved: 4 of 4');
+      assert.deepEqual([tracks['cmi.core.score.raw'], runsIn(tracks)], ['100', lines(runs, course.tasks)]);
+    }
+  },
+
+  async 'after a long break nothing writes: no retry, other tab, change of language or leaving'() {
+    const [tracks, storage] = [attempt(), browser()];
+    const tab = await opened(tracks, storage, COURSE);
+    tab.isOffline = true;
+    await tab.solve('raft/a', SHORT['raft/a']);
+    await tab.wait(300);
+    const notice = tab.status();
+    Object.assign(tab, { isOffline: false, writes: 0 });
+    await tab.wait(120);
+    await (await opened(tracks, storage, COURSE)).solve('raft/b', SHORT['raft/b']);
+    tab.input('keydown');
+    for (const type of ['online', 'visibilitychange', 'storage']) tab.fire(type);
+    tab.storage.setItem('netsplit.lang', 'zh-CN');
+    await tab.wait(10);
+    tab.fire('pagehide');
+    assert.equal(tab.writes, 0);
+    assert.match(notice, /After a break/);
+    assert.match(tab.status(), /2 \/ 3 · 本页闲置/);
+    check(tracks, SHORT, ['raft/a', 'raft/b']);
+
+    const withoutCopy = await opened(attempt(), fullBrowser, COURSE);
+    withoutCopy.sleep(3600);
+    await withoutCopy.solve('raft/a', SHORT['raft/a']);
+    assert.match(withoutCopy.status(), /After a break.*“Hand in”/);
+  },
+
+  async 'short breaks stop nothing, and a long one is not mentioned once all is sent'() {
+    const tracks = attempt();
+    const tab = await opened(tracks, browser(), COURSE);
+    for (const type of ['keydown', 'wheel', 'click', 'pointerdown']) {
+      await tab.wait(240);
+      tab.input(type);
+    }
+    await tab.wait(240);
+    for (const task of TASKS) await tab.solve(task, SHORT[task]);
+    check(tracks, SHORT);
+    await tab.wait(600);
+    assert.deepEqual([tab.status(), Boolean(tab.isMarked)], ['Tasks solved: 3 of 3', false]);
+  },
+
+  async "a design or a quiz's attempt is there at the same student's next launch, or is refused"() {
+    for (const name of ['drafts.design', 'drafts.design.0a1b.7', 'replaced.design', 'attempt.raft.quiz-a']) {
+      const [key, storage] = [`netsplit.${name}`, browser()];
+      const open = async (id, where = storage) => (await opened(attempt({ 'cmi.core.student_id': id }), where, COURSE)).storage;
+      (await open('s1')).setItem(key, 'level=1&servers=2');
+      assert.deepEqual([(await open('s1')).getItem(key), (await open('s2')).getItem(key)], ['level=1&servers=2', null]);
+      for (const refusing of [await open('s1', fullBrowser), await open('')]) {
+        assert.throws(() => refusing.setItem(key, 'level=2'), /cannot be kept/);
+      }
     }
   },
 

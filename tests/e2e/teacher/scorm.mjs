@@ -206,13 +206,35 @@ async function checkLeavingAtOnce(visits, { page, tracks }) {
   assert.deepEqual(results.filter(([, value]) => !['100', 'completed'].includes(value)), []);
 }
 
+/** A key in the course keeps the page sending. After a long break a win waits for the next launch. */
+async function checkBreaks(visits, { page, tracks }) {
+  const frame = await played(visits, page, tracks);
+  const pass = (minutes) => frame.parentFrame().evaluate((ms) => globalThis.fastForward(() => false, ms, ms), minutes * 60_000);
+  await pass(4);
+  await frame.locator('[data-id=two-terms] a').first().press('Shift');
+  await pass(4);
+  await keep(frame, 'raft', 'two-terms=2.a');
+  assert.equal(tracks['cmi.core.score.raw'], '25');
+  await pass(2);
+  await bar(page, /1 of 4 · After a break/);
+  await keep(frame, 'raft', 'no-leader=2.b');
+  await bar(page, /2 of 4 · After a break/);
+  await page.evaluate(() => document.querySelector('iframe').remove());
+  assert.equal(tracks['cmi.core.score.raw'], '25');
+  await played(visits, page, tracks);
+  assert.equal(tracks['cmi.core.score.raw'], '50');
+}
+
 export default {
-  async 'a level of Design a system is won in a package, and earns its score'(visits) {
+  async 'a level of Design a system goes on at the next launch, is won, and earns its score'(visits) {
     const page = await teacher(visits, 'l=design:level-1;raft:two-terms&v=1');
     await lms(visits, page, unzipSync(await saved(page, 'package')));
-    const frame = await launched(visits, page, 's1');
+    let frame = await launched(visits, page, 's1');
     await frame.locator('[data-id=level-1] a').first().click();
     await frame.locator('[data-part=server-2]').click();
+    await page.waitForFunction(() => Object.keys(localStorage).some((key) => key.includes('drafts.design')));
+    frame = await launched(visits, page, 's1');
+    await frame.locator('[data-id=level-1] a').first().click();
     await frame.locator('[data-part=balancer]').click();
     await frame.locator('[name=checks][value=shallow]').click();
     await page.frameLocator('iframe').getByText('Tasks solved: 1 of 2').waitFor();
@@ -287,10 +309,12 @@ export default {
     await checkNoNetwork(visits, platform);
   },
 
-  async 'neither a second tab nor leaving at once loses a task, and a preview and a reloaded frame say what they are'(visits) {
+  async 'neither a second tab, a break nor leaving at once loses a task, and a preview and a reloaded frame say what they are'(visits) {
     // The reload ends the frame's check of its server, if one is under way.
     const platform = await moodle(visits, { expect: [/course\.json \(net::ERR_ABORTED\)$/] });
     await checkTwoTabs(visits, platform);
+    await forget(visits, platform);
+    await checkBreaks(visits, platform);
     await forget(visits, platform);
     await checkLeavingAtOnce(visits, platform);
   },
