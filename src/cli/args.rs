@@ -439,9 +439,10 @@ pub(super) struct GradeArgs {
     /// Give no points for such runs.
     #[arg(long, conflicts_with = "count_shared_runs")]
     pub ignore_shared_runs: bool,
-    /// Count all who give this ID as one student, whatever names they typed. With `A=B`, as a message gives it, count
-    /// the unmatched hand-in A for the listed student B. It may be given several times.
-    #[arg(long, value_name = "ID")]
+    /// Answer a question about a submission, as its message gives the option. `A=B` counts the submission A for the student
+    /// B, `A=B:copied` gives it to B without points, and `A=none` says that it is not from this class. An ID by itself counts
+    /// all who give it as one student. It may be given several times.
+    #[arg(long, value_name = "ANSWER")]
     pub same_student: Vec<String>,
     /// The seeds on which programs are checked, including A but not B.
     #[arg(long, value_name = "A..B", allow_hyphen_values = true, value_parser = parse_seeds,

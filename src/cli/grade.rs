@@ -1,7 +1,8 @@
 //! `netsplit grade`: replays every submission and reports which ones solve their task.
 //!
 //! The files are read into a `Pile` of hand-ins, each hand-in is replayed, and the results become `Marks`. A *doubt* is
-//! something that the teacher must settle, such as whose work a file is. The marks that it may change are not printed.
+//! something that the teacher must settle, such as which columns name the students, and an *open submission* is work
+//! of which it is unclear whose it is. The marks that either may change are not printed.
 
 use super::args::GradeArgs;
 use super::input;
@@ -84,12 +85,15 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
             account += &(lang().pick(" ", "").to_owned() + &scale.words(&marks, lang()));
         }
     }
+    marks::unused_answers(&args.same_student, &marks).iter().for_each(|words| warn(words));
+    marks.open.iter().flat_map(marks::open_lines).for_each(|line| warn(&line));
     doubts.iter().take(DOUBTS_SHOWN).for_each(|doubt| warn(&marks::doubt_words(doubt)));
-    if wants_marks && !doubts.is_empty() {
+    let is_settled = doubts.is_empty() && marks.open.is_empty();
+    if wants_marks && !is_settled {
         account += &marks::withheld_words(&marks, &doubts);
     }
     warn(&account);
-    Ok(match is_all_read && losses.is_empty() && doubts.is_empty() {
+    Ok(match is_all_read && losses.is_empty() && is_settled {
         true => Outcome::Held,
         false => Outcome::Incomplete,
     })

@@ -6,7 +6,7 @@ use super::{Failure, input, warn};
 use crate::homework::course::Trouble;
 use crate::homework::gradebook::{BYTES_MAX, Gradebook, Scale};
 use crate::homework::intake::{Doubt, Remedy};
-use crate::homework::marks::Marks;
+use crate::homework::marks::{Marks, OpenSubmission};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::Lang;
 use crate::lessons;
@@ -78,16 +78,6 @@ pub(super) fn gradebook(args: &GradeArgs) -> Result<(Option<Gradebook>, Option<u
 /// Describes an ambiguity that blocks the marks, and names the option that settles it.
 pub(super) fn doubt_words(doubt: &Doubt) -> String {
     let words = doubt.in_full(lang());
-    if let Some(id) = &doubt.shared_id {
-        let otherwise = match doubt.remedy {
-            Remedy::Roster => say!("Add the missing student to the list", "请把缺少的学生加入名单"),
-            _ => say!("Put the right ID into the file", "请把正确的学号写进文件"),
-        };
-        return say!(
-            "{words}. If they are one student, give --same-student {id}. {otherwise} if they are not",
-            "{words}。如果是同一名学生，请加上 --same-student {id}；否则{otherwise}"
-        );
-    }
     match doubt.remedy {
         Remedy::Columns(_) => say!(
             "{words}. Name them with --name-column and --id-column, or give the class with --roster",
@@ -107,9 +97,53 @@ pub(super) fn doubt_words(doubt: &Doubt) -> String {
     }
 }
 
-/// Says which marks these doubts have kept back.
+/// What is unclear about a submission, and a line for each answer, which ends with the option to paste.
+pub(super) fn open_lines(open: &OpenSubmission) -> Vec<String> {
+    let seeds = open.seeds.as_ref().map_or("", |seeds| &seeds.words);
+    let mut lines = vec![say!("{}. {seeds}", "{}。{seeds}", open.words).trim_end().to_owned()];
+    let mut add = |case: String, answer: String| {
+        lines.push(say!("  {case}: --same-student {answer}", "  {case}：--same-student {answer}"))
+    };
+    for student in &open.suggestions {
+        let name = &student.name;
+        if open.has_foreign_seeds_for(student) {
+            add(
+                say!(
+                    "if {name} made the runs, perhaps with a mistyped ID",
+                    "如果运行是 {name} 自己做的（可能只是填错了学号）"
+                ),
+                open.as_work_of(student),
+            );
+            add(say!("if {name} copied them", "如果是 {name} 抄袭的"), open.as_copied_by(student));
+        } else {
+            add(say!("if it is the work of {name}", "如果是 {name} 的作业"), open.as_work_of(student));
+        }
+    }
+    if !open.is_assigned {
+        add(say!("if it is not from this class", "如果不是本班的作业"), open.as_nobodys());
+        lines.push(say!(
+            "  for any other student, write their ID in place of `none`",
+            "  如果是其他学生的，请把 `none` 换成该生的学号"
+        ));
+    }
+    lines
+}
+
+/// A warning for each of these answers that has settled nothing.
+pub(super) fn unused_answers(answers: &[String], marks: &Marks) -> Vec<String> {
+    let unused = answers.iter().filter(|answer| marks.settled.iter().all(|it| it.answer != **answer));
+    let words = |answer| {
+        say!(
+            "`{answer}` of --same-student settles nothing: no open submission has that label, or no single student that ID or name",
+            "--same-student 的 `{answer}` 没有起作用：没有哪份待定的作业使用这个标签，或者这个学号或姓名对应的不是唯一一名学生"
+        )
+    };
+    unused.map(words).collect()
+}
+
+/// Says which marks these doubts and the open submissions have kept back.
 pub(super) fn withheld_words(marks: &Marks, doubts: &[Doubt]) -> String {
-    let count = doubts.len();
+    let count = doubts.len() + marks.open.len();
     match marks.are_usable(doubts) {
         true => say!(
             " Some students have no marks yet. Points to settle: {count}.",

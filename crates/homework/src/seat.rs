@@ -9,7 +9,7 @@ use xxhash_rust::xxh64::xxh64;
 const FREE_BITS: u64 = 0xff;
 
 /// The 256 seeds of one student in one course.
-#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct Seat(u64);
 
 impl Seat {
@@ -21,6 +21,16 @@ impl Seat {
     /// The seat that has this seed.
     pub(crate) const fn holding(seed: u64) -> Self {
         Self(seed & !FREE_BITS)
+    }
+
+    /// Whether it is derived from an ID. A seat is a 64-bit hash, so one that fits into 32 bits almost certainly is not.
+    pub(crate) const fn is_personal(self) -> bool {
+        self.0 > u32::MAX as u64
+    }
+
+    /// A short number that tells it from another student's.
+    pub(crate) const fn tag(self) -> u16 {
+        (self.0 >> 48) as u16
     }
 
     /// The student's seed that has the same last eight bits as this one.

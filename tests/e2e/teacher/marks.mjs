@@ -68,17 +68,32 @@ export default {
     assert.deepEqual(await findings(page, '[data-role=filling]'), []);
   },
 
-  async 'a mistyped ID withholds one mark, until Same student settles it'(visits) {
+  async 'open submissions withhold marks until they are answered, one by one or all whose ID is exact'(visits) {
     const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
     const page = await grader(visits, ONE_TASK);
-    await grade(page, await written('lines.txt', `Lea Okafor (412394),raft/two-terms,${one}\nJosé García,raft/two-terms,${other}\n`));
-    await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', 'Name,Student ID\nLea Okafor,412349\nJose Garcia,598000\n'));
-    await page.locator('[data-role=doubts]', { hasText: 'may be Lea Okafor (412349)' }).waitFor();
-    await page.click('[data-role=same-student]');
-    await page.getByText('The work of 412394 counts for 412349.').waitFor();
-    assert.deepEqual(await page.locator('.marks__total').allTextContents(), ['1', '1']);
-    await page.click('[data-role=two-students]');
-    await page.locator('[data-role=doubts]').waitFor();
+    const names = ['Lea Okafor (412394)', 'Kit (500001)', 'Bill (500002)', 'Pat Guest', 'Pepe'];
+    const lines = names.map((name) => `${name},raft/two-terms,${one}\n`).join('') + `José García,raft/two-terms,${other}\n`;
+    const roster = 'Name,Student ID\nJose Garcia,598000\nLea Okafor,412349\nWingyan Lau,500001\nWilliam Hart,500002\nXavier Roe,700000\n';
+    const totals = async () => (await page.locator('.marks__total').allTextContents()).join();
+    const card = (name) => page.locator('[data-role=open-submission]', { hasText: `“${name}` });
+    await grade(page, await written('lines.txt', lines));
+    await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', roster));
+    await page.getByRole('heading', { name: 'Whose work is this? (5)' }).waitFor();
+    assert.equal(await totals(), '1,,,,');
+    assert.deepEqual(await findings(page, '[data-role=open]'), []);
+
+    await page.click('[data-role=accept-exact]');
+    await card('Lea').getByRole('button', { name: 'Lea Okafor (412349)' }).click();
+    await card('Pat').locator('[data-role=not-in-class]').click();
+    assert.equal(await totals(), '1,1,1,1,1,');
+    await card('Pepe').locator('select').selectOption('Xavier Roe (700000)');
+    await page.click('[data-role=give-to]');
+    await page.locator('[data-role=open]').waitFor({ state: 'detached' });
+    assert.equal(await totals(), '1,1,1,1,1,1');
+
+    await page.getByText('Your answers: 5').click();
+    await page.getByRole('button', { name: 'Undo: Lea Okafor' }).click();
+    await card('Lea').waitFor();
   },
 
   async 'the teacher settles what is not clear: whose a shared run is, and the columns, from a list or by a roster'(visits) {

@@ -44,10 +44,8 @@ fn a_submission_is_joint_whatever_names_its_files_bear() {
     graded(&roster, &[("41000731/Ada Example.txt", "@1"), ("41000745/a.txt", CY_LINE)]).totals(ALL_BUT_DI);
     graded(&roster, &[("41000731/a.txt", ADA_LINE)]).totals("Ada Example 1; Bo Sample 1; Cy Tester 0; Di Probe 0");
     let foreign = [("41000731/a.txt", "Di Probe (s104),raft/two-terms,@1"), ("41000745/a.txt", CY_LINE)];
-    graded(&roster, &foreign).totals_with_doubt(
-        "Ada Example ; Bo Sample ; Cy Tester 1; Di Probe ; Di Probe (s104) ",
-        "fits several students",
-    );
+    graded(&roster, &foreign)
+        .totals_with_doubt("Ada Example ; Bo Sample ; Cy Tester 1; Di Probe ", "names different students");
 }
 
 #[test]

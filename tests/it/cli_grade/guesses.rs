@@ -42,13 +42,12 @@ fn an_id_that_contradicts_a_name_stops_the_run() {
     // The file's name says Bo, but its text says Ada.
     for file in ["Bo Sample.txt", "7002.txt"] {
         grade_with_roster(zip_of(&[(file, "Ada Example (7001),raft/two-terms,@1")]))
-            .assert_stops("one student's ID and another's name");
+            .assert_stops("names different students");
     }
     // Ada's name stands beside Bo's ID.
-    grade_with_roster(with_links("Name,Student ID,Link\nAda,7002,@1").into())
-        .assert_stops("one student's ID and another's name");
+    grade_with_roster(with_links("Name,Student ID,Link\nAda,7002,@1").into()).assert_stops("names different students");
     // 7009 looks like an ID and is not Ada's, whereas 2026 can be a year.
-    grade_with_roster(zip_of(&[("Ada Example_7009.txt", "@1")])).assert_stops("none of those who handed in");
+    grade_with_roster(zip_of(&[("Ada Example_7009.txt", "@1")])).assert_stops("matches no student exactly");
     grade_with_roster(zip_of(&[("Ada Example_2026.txt", "@1")])).totals("Ada Example 1; Bo Sample 0");
 }
 
@@ -58,9 +57,11 @@ fn a_table_neither_merges_nor_invents_students() {
     // "n/a" is not an address that the two students share.
     table("First name,Last name,Email address,Link\nAda,Example,n/a,@1\nBo,Example,N/A,@2")
         .totals("Ada Example 1; Bo Example 1");
-    // One ID with two names is an error, unless the names differ only by a typo.
+    // One ID with two names is a question, however alike they are.
     table("Name,Student ID,Link\nAda Sample,7001,@1\nBo Sample,7001,@2").assert_stops("stands beside several names");
-    table("Name,Student ID,Link\nAda Sample,7001,@1\nAda Sampel,7001,@2").totals("Ada Sample 1");
+    let misspelt = with_links("Name,Student ID,Link\nAda Sample,7001,@1\nAda Sampel,7001,@2");
+    marks(&misspelt, &[]).assert_stops("stands beside several names");
+    marks(&misspelt, &["--same-student", "7001"]).totals("Ada Sample 1");
     // These German titles identify no student column: "time, course, who, submission" and "tutor, student number,
     // submission". The courses and tutors must not be taken for students.
     table("Zeit,Kurs,Wer,Abgabe\n1.10.,DS,ada_1,@1\n1.10.,OS,bo_2,@2\n1.10.,DS,cy_3,@3").assert_stops("--name-column");

@@ -149,7 +149,13 @@ fn with_own_seeds_only_a_students_own_runs_count() {
         ("Ed", &ed),
         ("Flo", &ed.replace("Ed (", "Flo (")),
     ];
-    let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], &download(&texts[..4]));
+    // Bo's lines name Ada, so the teacher is asked. Cy's lines are made from Ada's.
+    let (args, class) = (["-", "--course", OWN_SEEDS_COURSE, "--marks"], download(&texts[..4]));
+    Printed::grade(&args, &class)
+        .totals_with_doubt("Ada ; Bo ; Cy 0; Di 0", "the seeds of Ada (s1), who handed in the same run")
+        .assert_stderr("if Bo (7002) copied them: --same-student bo-7002-ada-s1=7002:copied\n");
+    let answer = ["--same-student", "bo-7002-ada-s1=7002:copied"];
+    let (found, _) = marks(&[&args[1..], &answer].concat(), &class);
     let rows: Vec<&str> = found.lines().skip(1).collect();
     for (row, (start, note)) in rows.iter().zip([
         ("Ada,7001,1,,1,", "same run as Bo, Cy"),
@@ -161,29 +167,27 @@ fn with_own_seeds_only_a_students_own_runs_count() {
     }
     assert_eq!(rows.len(), 4);
     // Ed and Flo give the same ID, and nothing shows whose it is.
-    let class = download(&texts);
-    let asked = Printed::grade(&["-", "--course", OWN_SEEDS_COURSE, "--marks"], &class);
-    asked.totals_with_doubt(
-        "Ada 1; Bo 0; Cy 0; Di 0; Ed ; Flo ",
-        "several students give the ID s5: Ed, Flo. Only its owner",
-    );
-    let sheet = "Identifier,Full name,Email address,Grade\nParticipant 7005,Ed,s5@example.org,\nParticipant 7006,Flo,s6@example.org,\n";
+    let class = download(&[texts[4], texts[5]]);
+    Printed::grade(&args, &class).assert_stops("the ID s5, which several give. Another submission has the same run.");
+    let sheet = "Identifier,Full name,Email address,Grade\nParticipant 7001,Ed,s5@example.org,\nParticipant 7002,Flo,s6@example.org,\n";
     let sheet = folder("own-seeds", &[("sheet.csv", sheet)]) + "/sheet.csv";
-    let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--into", &sheet], &class);
-    assert!(found.ends_with("Ed,s5@example.org,1\nParticipant 7006,Flo,s6@example.org,0\n"), "{found}");
-    let plain = grade(&["-", "--course", OWN_SEEDS_COURSE], &class);
-    assert_eq!(text(&plain.stdout).matches(",yes,").count(), 1);
+    let answer = "flo-7002-s5=7002:copied";
+    let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--into", &sheet, "--same-student", answer], &class);
+    assert!(found.ends_with("Ed,s5@example.org,1\nParticipant 7002,Flo,s6@example.org,0\n"), "{found}");
+    let plain = grade(&args[..3], &download(&texts[2..4]));
+    assert_eq!(text(&plain.stdout).matches(",no,").count(), 2);
 }
 
 #[test]
-fn two_typed_names_with_one_id_get_a_question_unless_no_point_depends_on_it() {
+fn two_typed_names_with_one_id_get_a_question() {
     let ada = own_line("Ada", "s1");
     let both = ada.clone() + &ada.replace("Ada (", "Cy (");
     Printed::grade(&["-", "--course", OWN_SEEDS_COURSE, "--marks"], both.as_bytes())
-        .assert_stops("Put the right ID into the file");
+        .assert_stops("stands beside several names");
     let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], both.replace("Cy (s1", "Cy (s3").as_bytes());
     assert!(found.contains("\nAda (s1),s1,1,") && found.contains("\nCy (s3),s3,0,"), "{found}");
-    let (found, _) = marks(&["--course", COURSE, "--marks"], both.as_bytes());
+    let two = ["--same-student", "ada=Ada", "--same-student", "cy=Cy"];
+    let (found, _) = marks(&[&["--course", COURSE, "--marks"][..], &two].concat(), both.as_bytes());
     assert_eq!(found.matches(",s1,1,,1,").count(), 2, "{found}");
 }
 
@@ -193,7 +197,7 @@ fn one_student_under_two_names_blocks_nobody_and_is_joined_on_request() {
     for course in [OWN_SEEDS_COURSE, COURSE] {
         let graded =
             |more: &[&str]| Printed::grade(&[&["-", "--course", course, "--marks"], more].concat(), class.as_bytes());
-        graded(&[]).totals_with_doubt("Ada (s1) 1; Finn (S6) ; Finn Tabs (s6) ", "--same-student s6");
+        graded(&[]).totals_with_doubt("Ada (s1) 1; Finn (S6) ; Finn Tabs (s6) ", "stands beside several names");
         graded(&["--same-student", "S6"]).totals("Ada (s1) 1; Finn Tabs (s6) 1");
     }
     let table = format!("Name,Student ID,Link\nFinn,s6,?run={}\nJo,s6,?run={}\n", run(5), run(6));
@@ -223,8 +227,8 @@ fn the_hand_ins_show_which_columns_of_a_roster_hold_ids_and_names() {
         let roster = titles.to_owned() + &rows.join("\n");
         graded(&class, &roster).totals("Lea Okafor 0; Mara Quill 1; Robert Brandt 1");
         let borrowed = own_line("Mara Quill", "0041201") + &own_line("Robert Brandt", "0041203");
-        let expect = "Lea Okafor ; Mara Quill 1; Robert Brandt ; Robert Brandt (0041203) ";
-        graded(&borrowed, &roster).totals_with_doubt(expect, "one student's ID and another's name");
+        let expect = "Lea Okafor ; Mara Quill 1; Robert Brandt ";
+        graded(&borrowed, &roster).totals_with_doubt(expect, "names different students");
     }
     graded(&class, "student id,major\n0041201,Physics\n0041202,Law\n")
         .totals("Bob Brandt (0041202) 1; Mara Quill (0041201) 1");
@@ -239,8 +243,8 @@ fn work_for_another_course_is_named_as_that() {
     assert!(stderr.contains("belongs to another course"), "{stderr}");
     let rows = grade(&["-", "--course", other_week], ada.as_bytes());
     assert!(text(&rows.stdout).contains(",no,this course does not set this task,"), "{}", text(&rows.stdout));
-    let (_, stderr) = marks(&["--course", &OWN_SEEDS_COURSE.replace("0a1b", "2c3d"), "--marks"], ada.as_bytes());
-    assert!(stderr.contains("another version of this one"), "{stderr}");
+    Printed::grade(&["-", "--course", &OWN_SEEDS_COURSE.replace("0a1b", "2c3d"), "--marks"], ada.as_bytes())
+        .assert_stops("another version of this one");
     let with_extra = ada + &line("Ada (s1)", &solution("raft", "break-vote")).replace("two-terms", "break-vote");
     let (found, stderr) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], with_extra.as_bytes());
     let row = "Ada (s1),s1,1,,1,handed in tasks that this course does not set: raft/break-vote\n";
@@ -278,10 +282,11 @@ fn check_filled(name: &str, book: &str, args: &[&str], class: &[u8], grade: &str
 #[test]
 fn one_column_of_a_gradebook_is_filled_and_every_other_cell_stays() {
     let own = line("Ada", &run(5));
-    let class = download(&[("Ada", &own), ("Zed", &own)]);
+    let class = download(&[("Ada", &own)]);
+    let with_stranger = download(&[("Ada", &own), ("Zed", &line("Zed", &run(6)))]);
     let moodle = "Identifier,Full name,Status,Grade,Maximum Grade,Last modified (grade),Feedback comments\r\n\
         Participant 7001,\"Example, Ada\",Submitted,#,100.00,-,\"a\nb\"\r\nParticipant 7003,Zed,No submission,7.00,100.00,-,=1\r\n";
-    let stderr = check_filled("moodle", moodle, &["--marks"], &class, "50.00");
+    let stderr = check_filled("moodle", moodle, &["--marks", "--same-student", "zed=none"], &with_stranger, "50.00");
     assert!(stderr.contains("Handed in nothing: Zed") && stderr.contains("in the list of the class: Zed"), "{stderr}");
     let german = "ID;Vollständiger Name;Bewertung;Bestwertung\nTeilnehmer/in7001;Ada;#;10,00\n";
     check_filled("german", german, &["--column", "bewertung"], &class, "5,00");
@@ -301,12 +306,13 @@ fn one_column_of_a_gradebook_is_filled_and_every_other_cell_stays() {
 fn what_only_looks_like_moodle_or_like_one_student_is_not_taken_for_it() {
     let list = line("张三(s1)", &run(5)) + &line("李四(1班)", &run(6)) + &line("王五(1班)", &run(7));
     let book = "班级,学号,姓名,作业1,作业2\n计科2301,S1,张三,#,85\n计科2301,S2,赵六,,85\n";
-    let stderr = check_filled("own-book", book, &["--column", "作业1"], list.as_bytes(), "1");
+    let stderr =
+        check_filled("own-book", book, &["--column", "作业1", "--same-student", "1班=none"], list.as_bytes(), "1");
     assert!(stderr.contains("李四(1班); 王五(1班)"), "{stderr}");
     let numbered = format!("id,name,task,link\n7001,{}", line("Ada", &run(5)));
     let book = folder("numbered", &[("a.csv", "Identifier,Full name,Grade\nParticipant 7001,Bo,\n")]) + "/a.csv";
     Printed::grade(&["-", "--course", COURSE, "--into", &book], numbered.as_bytes())
-        .assert_stops("none of those who handed in");
+        .assert_stops("matches no student exactly");
 }
 
 #[test]
@@ -325,21 +331,17 @@ fn a_course_or_a_gradebook_that_cannot_be_used_is_refused() {
 }
 
 #[test]
-fn an_id_in_full_width_brackets_counts_and_a_class_is_no_id() {
+fn an_id_in_full_width_brackets_counts() {
     let link = run(Seat::of("0a1b", "s101").seed(1));
-    let cases: [(&[&str], &[&str]); 7] = [
-        (&["Ada （s101）"], &["Ada （s101）,s101,1"]),
-        (&["张三（Ｓ１０１)"], &["张三（Ｓ１０１),s101,1"]),
-        (&["Ada (s101)", "Ada（s101）"], &["Ada (s101),s101,1"]),
-        (&["Ada (s101)", "Bo（s101）"], &["Ada (s101),s101,1", "Bo（s101）,,0"]),
-        (&["张三（一班）", "李四（一班）"], &["张三（一班）,,0", "李四（一班）,,0"]),
-        (&["张三（2301）", "李四（2301）"], &["张三（2301）,,0", "李四（2301）,,0"]),
-        (&["张三（一班）", "张三（二班）"], &["张三（一班）,,0", "张三（二班）,,0"]),
-    ];
-    for (names, expected) in cases {
+    let graded = |course, names: &[&str]| {
         let list: String = names.iter().map(|name| line(name, &link)).collect();
-        let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--marks"], list.as_bytes());
-        let rows = found.lines().skip(1).map(|row| Vec::from_iter(row.split(',').take(3)).join(","));
-        assert_eq!(Vec::from_iter(rows), expected);
-    }
+        Printed::grade(&["-", "--course", course, "--marks"], list.as_bytes())
+    };
+    graded(OWN_SEEDS_COURSE, &["Ada （s101）"]).totals("Ada （s101） 1");
+    graded(OWN_SEEDS_COURSE, &["张三（Ｓ１０１)"]).totals("张三（Ｓ１０１) 1");
+    graded(OWN_SEEDS_COURSE, &["Ada (s101)", "Ada（s101）"]).totals("Ada (s101) 1");
+    graded(OWN_SEEDS_COURSE, &["Ada (s101)", "Bo（s101）"]).assert_stops("stands beside several names");
+    // Such brackets often hold a class.
+    graded(COURSE, &["张三（一班）", "李四（一班）", "张三（二班）"])
+        .totals("张三（一班） 1; 张三（二班） 1; 李四（一班） 1");
 }

@@ -7,7 +7,7 @@ mod folders;
 mod given;
 mod guesses;
 mod marks;
-mod near_misses;
+mod open;
 mod programs;
 mod question;
 mod quirks;

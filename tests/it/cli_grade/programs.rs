@@ -57,6 +57,9 @@ fn a_download_of_programs_fills_the_gradebook_and_copies_are_noted() {
     let book = "Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Ada,#,10.00\nParticipant 3,Cy,#,10.00\n";
     let path = folder("programs-book", &[("a.csv", &book.replace('#', ""))]) + "/a.csv";
     let output = grade(&[&args[..], &["--into", &path]].concat(), &download);
+    assert_eq!(text(&output.stdout), book.replacen('#', "10.00", 1).replace('#', ""), "Bo's program may be Cy's");
+    let strangers = ["--same-student=bo=none", "--same-student=di=none", "--same-student=ed=none"];
+    let output = grade(&[&args[..], &["--into", &path], &strangers].concat(), &download);
     let expect = book.replacen('#', "10.00", 1).replace('#', "0.00");
     assert_eq!(text(&output.stdout), expect);
 }

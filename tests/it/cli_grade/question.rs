@@ -73,7 +73,7 @@ fn the_students_own_answers_show_the_questions_run_in_any_language() {
 
 #[test]
 fn a_run_that_many_copied_keeps_its_point_and_its_note() {
-    for (form, last) in [("#", "@1"), ("Your answer: #", "@1"), ("Vastaus: #", "@2"), ("Ada,raft/two-terms,#", "@1")] {
+    for (form, last) in [("#", "@1"), ("Your answer: #", "@1"), ("Vastaus: #", "@2"), ("Me,raft/two-terms,#", "@1")] {
         let printed = graded(form, &["@1", "@1", "@1", last], &[]).totals("Ada 1; Bo 1; Cy 1; Di 1");
         assert!(printed.rows[1][4].contains("same run as Bo"), "{form}: {:?}", printed.rows);
     }

@@ -1,6 +1,7 @@
 //! Grading quizzes. The sample has a course's query and one student's hand-ins, as release 0.1.7 wrote them. So these
 //! tests fail if the tasks' ids, the choice of questions or the format of the links changes.
 
+use super::downloads::Printed;
 use super::{grade, rows};
 use crate::common::cli::text;
 use netsplit::homework::Solved;
@@ -102,11 +103,12 @@ fn an_edited_course_accepts_earlier_passes_and_one_that_does_not_says_so_in_the_
     assert!(row.starts_with("Ada (s101),s101,,1,1,") && row.contains("another version of this quiz"), "{row}");
     let accepting = edited.accepting(&sent).query();
     assert_eq!(marks(&accepting, &lines), ["Ada (s101),s101,1,1,2,"]);
-    assert!(marks(&accepting, &raft.replace("Ada (s101)", "Bo (s102)"))[0].starts_with("Bo (s102),s102,0,,0,"));
+    let copied = format!("{lines}\n{}", raft.replace("Ada (s101)", "Bo (s102)"));
+    assert!(marks(&accepting, &copied)[1].starts_with("Bo (s102),s102,0,,0,"));
 
     let (mut without_key, mut with_key) = (sent.clone(), sent);
     (without_key.key, with_key.key) = (None, Some("new".to_owned()));
-    assert!(marks(&with_key.query(), raft)[0].contains(",0,,0,"));
+    Printed::grade(&["-", "--marks", "--course", &with_key.query()], raft.as_bytes()).assert_stops("other seeds");
     let row = marks(&with_key.accepting(&without_key).query(), raft).remove(0);
     assert!(row.contains(",1,,1,") && row.contains("before it had own seeds"), "{row}");
 }

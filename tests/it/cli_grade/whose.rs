@@ -53,9 +53,9 @@ fn a_roster_finds_its_students_on_any_platform() {
     );
     check(&[("Example, Ada/a.txt", "@1"), ("张伟的作业.txt", "@2"), ("sam2@example.org/a.txt", "@3")], [1, 0, 1, 1]);
     check(&[("team_h/a.txt", "@1")], [0, 0, 1, 1]);
-    check(&[("Team G/a.txt", "Ada (s101),@1"), ("Team G/b.txt", "Sam Sample (s103),@2")], [1, 0, 1, 0]);
-    check(&[("Sam Sample/a.txt", "Sam (s103),raft/two-terms,@1"), ("s101.txt", "@2")], [1, 0, 1, 0]);
-    check(&[("s101/list.txt", "张伟,raft/two-terms,@1\nSam (s102),raft/two-terms,@2")], [0, 1, 0, 1]);
+    check(&[("Team G/a.txt", "Ada (s101),@1"), ("Team G/b.txt", "Sam Sample (s102),@2")], [1, 1, 0, 0]);
+    check(&[("Sam Sample/a.txt", "Sam Sample (s103),raft/two-terms,@1"), ("s101.txt", "@2")], [1, 0, 1, 0]);
+    check(&[("s101/list.txt", "张伟,raft/two-terms,@1\nSample Sam (s102),raft/two-terms,@2")], [0, 1, 0, 1]);
     check(&[("a.csv", "a,b,c,d,e\nx y,s103,p,q,@1\nz w,s101,r,s,@2")], [1, 0, 1, 0]);
 }
 
@@ -65,11 +65,11 @@ fn what_a_roster_leaves_open_gets_no_marks() {
     let assert_stops = |files: &[(&str, &str)], why| marks(zip_of(files), &["--roster", &roster]).assert_stops(why);
     for file in ["Sam Sample.txt", "sam.sample.txt"] {
         marks(zip_of(&[(file, "@1"), ("s101.txt", "@2")]), &["--roster", &roster]).totals_with_doubt(
-            &format!("Ada Example 1; Sam Sample ; Sam Sample ; standard input/{file} ; 伟 张 0"),
+            "Ada Example 1; Sam Sample ; Sam Sample ; 伟 张 0",
             "fits several students: Sam Sample (s102), Sam Sample (s103)",
         );
     }
-    assert_stops(&[("a.txt", "张伟 (s101),raft/two-terms,@1")], "one student's ID and another's name");
+    assert_stops(&[("a.txt", "张伟 (s101),raft/two-terms,@1")], "names different students");
     assert_stops(
         &[("s1011.txt", "@1"), ("b.txt", "Ada Example (s999),raft/two-terms,@2")],
         "none of those who handed in",
@@ -113,7 +113,7 @@ fn columns_that_are_not_clear_are_asked_for() {
     let unclear = "A,B,C,D,E\nred,1,Ada,x y,@1\nblue,2,Bo,z,@2";
     table(unclear, &[]).assert_stops("--name-column");
     table(unclear, &["--name-column", "C", "--name-column", "4"]).totals("Ada x y 1; Bo z 1");
-    table("Name,Student ID,Link\nAda,s1,@1\nBo,s1,@2", &[]).assert_stops("the ID s1 stands beside several names");
+    table("Name,Student ID,Link\nAda,s1,@1\nBo,s1,@2", &[]).assert_stops("stands beside several names");
     table("raft/two-terms,@1\nraft/two-terms,@2", &[]).assert_stops("several students");
     table("Ada,raft/two-terms,@1<@1>\nBo,raft/two-terms,@2", &[]).totals("Ada 1; Bo 1");
 }
@@ -292,14 +292,12 @@ fn a_roster_weighs_what_points_to_several_students() {
     let graded = |files: &[(&str, &str)]| marks(zip_of(files), &["--roster", &roster]);
     graded(&[("Group 1/ada.txt", "@1"), ("Group 1/bo.txt", "@2"), ("x.md", "Bo Sample,@2")])
         .totals("Ada Example 1; Bo Sample 1; Cy Tester 0");
-    graded(&[("Ada Example/hw_1015.txt", "@1"), ("7002.txt", "@2")]).totals_with_doubt(
-        "Ada Example ; Bo Sample 1; Cy Tester ; standard input/Ada Example/hw_1015.txt ",
-        "fits several students",
-    );
+    graded(&[("Ada Example/hw_1015.txt", "@1"), ("7002.txt", "@2")])
+        .totals_with_doubt("Ada Example ; Bo Sample 1; Cy Tester ", "names different students");
     graded(&[("7002/a.txt", "Ada Example,@1"), ("1015/a.txt", "Cy,@2")])
-        .totals("Ada Example 0; Bo Sample 1; Cy Tester 1");
+        .totals_with_doubt("Ada Example ; Bo Sample ; Cy Tester 1", "names different students");
     let longer = [("Eve Ada Example_1_assignsubmission_a.txt", "@1"), ("Bo Sample_2_assignsubmission_a.txt", "@2")];
-    graded(&longer).totals("Ada Example 0; Bo Sample 1; Cy Tester 0; Eve Ada Example 1");
+    graded(&longer).totals_with_doubt("Ada Example ; Bo Sample 1; Cy Tester 0", "matches no student exactly");
     let merged = csv_file("merged-roster", ",Name,ID,Group\n,Ada Example,7001,Team G\n,Bo Sample,7002,\n");
     marks(zip_of(&[("Team G.txt", "@1")]), &["--roster", &merged]).assert_stops("write the group into every row");
 }

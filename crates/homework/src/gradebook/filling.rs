@@ -4,6 +4,7 @@ use super::{Gradebook, Scale};
 use crate::identity::listed::Listed;
 use crate::marks::{Mark, Marks};
 use engine::i18n::{Lang, say};
+use std::collections::BTreeMap;
 
 /// What a cell says of a student who need not hand in, in lower case.
 const EXCUSED: &str = "ex|excused|exempt|exempted|entschuldigt|befreit|免修|免交|免考|缓考|豁免";
@@ -26,7 +27,7 @@ impl Gradebook {
     /// who was matched to the roster by a merely similar name.
     pub fn cautions(&self, column: usize, marks: &Marks, scale: &Scale, lang: Lang) -> Vec<String> {
         let caution = |mark: &Mark| {
-            let ((_, cell), grade) = self.cell(mark, column).zip(scale.grade(mark, marks))?;
+            let ((_, cell), grade) = self.cells(mark, column).next().zip(scale.grade(mark, marks))?;
             let has_words = cell.contains(char::is_alphabetic) && !AWAITED.contains(&cell);
             let name = has_words.then(|| marks.full_name(mark).replace(char::is_control, " "))?;
             Some(match is_excused(cell) {
@@ -55,17 +56,19 @@ impl Gradebook {
     }
 
     fn filled_text(&self, column: usize, marks: &Marks, scale: &Scale) -> String {
-        let grade = |mark: &Mark| {
-            let (record, _) = self.cell(mark, column).filter(|(_, cell)| !is_excused(cell))?;
-            Some((record, scale.grade(mark, marks)?))
-        };
-        self.sheet.with_column(column, &marks.marks.iter().filter_map(grade).collect())
+        let mut grades = BTreeMap::new();
+        for mark in &marks.marks {
+            let Some(grade) = scale.grade(mark, marks) else { continue };
+            let cells = self.cells(mark, column).filter(|(_, cell)| !is_excused(cell));
+            grades.extend(cells.map(|(record, _)| (record, grade.clone())));
+        }
+        self.sheet.with_column(column, &grades)
     }
 
-    /// The index of a student's CSV record, and the text of its cell in `column`.
-    fn cell(&self, mark: &Mark, column: usize) -> Option<(usize, &str)> {
-        let record = self.students[mark.row?].record;
-        Some((record, self.sheet.records[record].get(column).map_or("", |cell| cell.trim())))
+    /// The index of each of a student's CSV records, and the text of its cell in `column`.
+    fn cells(&self, mark: &Mark, column: usize) -> impl Iterator<Item = (usize, &str)> {
+        let cell = move |record: usize| self.sheet.records[record].get(column).map_or("", |cell| cell.trim());
+        mark.records.clone().into_iter().map(move |record| (record, cell(record)))
     }
 }
 

@@ -64,13 +64,12 @@ impl Gradebook {
         }
     }
 
-    /// The same rows as `students`, read again with what the hand-ins show about the columns.
+    /// The students, read again with what the hand-ins show about the columns.
     fn students_for(&self, given: &Given) -> Vec<Listed> {
         let mut again = BTreeMap::from_iter(self.read_students(given).into_iter().map(|it| (it.record, it)));
-        let mut students =
-            Vec::from_iter(self.students.iter().map(|it| again.remove(&it.record).unwrap_or_else(|| it.clone())));
+        let rows = self.students.iter().map(|it| again.remove(&it.record).unwrap_or_else(|| it.clone()));
+        let mut students = listed::without_repeats(rows.collect());
         self.rosters.iter().for_each(|roster| listed::enrich(&mut students, &roster.students_for(given)));
-        given.add_other_spellings(&mut students);
         students
     }
 

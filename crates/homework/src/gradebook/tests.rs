@@ -1,7 +1,7 @@
 //! Tests that handed-in files are matched to the right rows of a roster.
 
 use super::Gradebook;
-use crate::identity::class::Class;
+use crate::identity::class::{Class, List};
 use crate::intake::Intake;
 use engine::i18n::Lang;
 
@@ -32,51 +32,44 @@ fn rows(files: &[(&str, &str)], list: &Gradebook) -> String {
         intake.add(path, text.replace('$', LINK).as_bytes()).unwrap();
     }
     let pile = intake.finish();
-    let class = Class::new(
-        &pile.students,
-        &vec![Default::default(); pile.students.len()],
-        &list.students,
-        &Default::default(),
-        Lang::En,
-    );
-    if !class.doubts.is_empty() {
+    let class = Class::new(&pile.students, List::Given(&list.students), &[], Lang::En);
+    if !class.doubts.is_empty() || class.authors.iter().any(|author| author.is_open) {
         return "?".to_owned();
     }
     let rows = class.authors.iter().flat_map(|author| &author.rows);
     rows.map(|row| (row + 1).to_string()).collect::<Vec<_>>().join(" ")
 }
 
-/// Each case is a description, a file's path, its text, and the expected rows of [`CLASS`]. In a description, "A before
-/// B" means that clue A outranks clue B.
+/// Each case is a description, a file's path, its text, and the expected rows of [`CLASS`].
 #[rustfmt::skip]
 const CASES: &[(&str, &str, &str, &str)] = &[
-    ("a platform's group before a typed ID", "Group 11-1_7_assignsubmission_file/a.txt", "Ada (s101),$", "3"),
-    ("a sender's address before the path", "Bo Sample.eml", "From: <ada@example.org>\n\n$", "1"),
-    ("a platform's name before the path", "Bo Sample_7_assignsubmission_file/s101.txt", "$", "2"),
-    ("the path before a group", "Group 1-11/s102.txt", "$", "2"),
-    ("the path before a typed name", "Bo Sample.txt", "Ada Example,$", "2"),
-    ("a group before a typed name", "Group 1-11/a.txt", "Ada Example,$", "1 2"),
-    ("an ID in a typed name", "a.txt", "me s102,$", "2"),
+    ("a platform's group against a typed ID", "Group 11-1_7_assignsubmission_file/a.txt", "Ada (s101),$", "?"),
+    ("a sender's address against the path", "Bo Sample.eml", "From: <ada@example.org>\n\n$", "?"),
+    ("a platform's name against the path", "Bo Sample_7_assignsubmission_file/s101.txt", "$", "?"),
+    ("a member in a group's folder", "Group 1-11/s102.txt", "$", "2"),
+    ("the path against a typed name", "Bo Sample.txt", "Ada Example,$", "?"),
+    ("a member's name in a group's file", "Group 1-11/a.txt", "Ada Example,$", "1 2"),
+    ("an ID in a typed name", "a.txt", "Bo s102,$", "2"),
     ("a part of a name", "a.txt", "Ada,$", "1"),
     ("a row without an ID", "a.txt", "Di Unnumbered,$", "11"),
     ("namesakes", "Sam Twin.txt", "$", "?"),
-    ("an ID chooses among namesakes", "Sam Twin.txt", "Sam (s104),$", "4"),
+    ("an ID chooses among namesakes", "Sam Twin.txt", "Sam Twin (s104),$", "4"),
     ("a group chooses among namesakes", "Group 11-1/Sam Twin.txt", "$", "3"),
     ("an ID against a name", "a.txt", "Bo Sample (s101),$", "?"),
     ("an ID against the path", "Bo Sample.txt", "Ada (s101),$", "?"),
     ("decomposed letters in a path", "Zoe\u{308} Mu\u{308}ller.txt", "$", "5"),
     ("decomposed letters that were typed", "a.txt", "Zoe\u{308},$", "5"),
     ("decomposed Hangul", "\u{1100}\u{1175}\u{11b7}민수.txt", "$", "6"),
-    ("other accents", "Zoé Muller.txt", "$", ""),
-    ("another tone mark", "ใหม้ ดี.txt", "$", ""),
+    ("other accents", "Zoé Muller.txt", "$", "5"),
+    ("another tone mark", "ใหม้ ดี.txt", "$", "?"),
     ("the same letters in other words", "Lin An.txt", "$", "8"),
-    ("a stranger with the same letters", "Man Eng.txt", "$", ""),
+    ("a stranger with the same letters", "Man Eng.txt", "$", "?"),
     ("a name run together", "nengma.txt", "$", "9"),
     ("two names run together", "linan.txt", "$", "?"),
     ("a group's numbers", "group_11_1/a.txt", "$", "3"),
-    ("another group's numbers", "Row 234/a.txt", "$", ""),
+    ("another group's numbers", "Row 234/a.txt", "$", "?"),
     ("a group's signs", "Team C#/a.txt", "$", "6"),
-    ("a group with other signs", "R+D_7_assignsubmission_file/a.txt", "$", ""),
+    ("a group with other signs", "R+D_7_assignsubmission_file/a.txt", "$", "?"),
     ("a quoted header", "a.eml", "From: <ada@example.org>\nTo: t@x.org\n\nFrom: <t@x.org>\nMIME-Version: 1.0\n\n$", "1"),
     ("a quiz's right answer", "a.csv", "name,Response 1,Right answer 1\nAda Example,$,$\nBo Sample,-,$", "1"),
     ("a group without its signs", "Team C/a.txt", "$", "?"),
@@ -87,7 +80,7 @@ const CASES: &[(&str, &str, &str, &str)] = &[
 ];
 
 #[test]
-fn each_clue_counts_in_its_order_and_no_two_names_become_one() {
+fn all_clues_must_agree_and_no_two_names_become_one() {
     let class = list(CLASS);
     for (what, path, text, expect) in CASES {
         assert_eq!(rows(&[(path, text)], &class), *expect, "{what}");
@@ -121,7 +114,7 @@ fn a_name_that_begins_another_is_not_that_one() {
 #[test]
 fn one_id_beside_two_listed_names_is_a_doubt() {
     let class = list("name,student id\nWang Li,1001\nWang Lei,1002\nWang Lin,1003\n");
-    for (second, expect) in [("Wang Lei", "?"), ("Wang Lin", "?"), ("Wang Lii", "1")] {
+    for (second, expect) in [("Wang Lei", "?"), ("Wang Lin", "?"), ("Wang Lii", "?"), ("LI Wang", "1")] {
         let table = format!("name,student id,link\nWang Li,1001,$\n{second},1001,$\n");
         assert_eq!(rows(&[("a.csv", &table)], &class), expect, "{second}");
     }

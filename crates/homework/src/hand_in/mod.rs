@@ -12,7 +12,6 @@ use engine::i18n::{Lang, say};
 use label::Label;
 use names::composed;
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 use who::{Basis, Who};
 
 /// A submission as it is written.
@@ -31,12 +30,19 @@ pub struct Student {
     pub name: String,
     /// What the platform knows the student by, in lower case.
     pub ids: Vec<String>,
-    /// The IDs that the student typed, as in `Ada (s101)`, each with whether the typed name matches `name`.
-    pub(crate) signed: BTreeMap<String, bool>,
+    /// The name that a platform, a table or a mail gives. It is empty if they give none.
+    pub(crate) account_name: String,
     pub(crate) basis: Basis,
     /// Whether the first ID is the platform's own number, which no student types.
     pub(crate) has_number: bool,
     pub(crate) sources: Vec<Source>,
+}
+
+impl Student {
+    /// The IDs that the student may know: all but a platform's own number. Under "ID", a table may have either kind.
+    pub(crate) fn known_ids(&self) -> &[String] {
+        &self.ids[usize::from(self.has_number && self.basis.is_platform())..]
+    }
 }
 
 /// A file or a row that hand-ins came from, with all in it that can tell whose they are.
@@ -49,8 +55,8 @@ pub(crate) struct Source {
     pub cells: Vec<String>,
     /// The name that was typed before the link.
     pub typed: String,
-    /// The name in its row, where a column has it. Rows with one ID may differ in it.
-    pub row_name: Option<String>,
+    /// A hash of its file's name and its first hand-in, which tells it from other work under that name.
+    pub tag: u16,
     /// An index into [`Pile::doubts`]. The doubt is dropped if a roster identifies the student.
     pub doubt: Option<usize>,
     /// Whether it comes from an LMS's report on the course's SCORM package.
@@ -70,9 +76,6 @@ pub struct Doubt {
     pub remedy: Remedy,
     /// Whether it concerns only some students, whose marks are withheld. The others' marks hold.
     pub is_local: bool,
-    /// An ID that stands beside several names; or, with [`Remedy::Roster`], an unmatched hand-in and a listed student, as
-    /// `A=B`. The teacher can settle the doubt by saying that they are one student.
-    pub shared_id: Option<String>,
 }
 
 impl Doubt {
@@ -87,11 +90,11 @@ impl Doubt {
     }
 
     pub(crate) fn new(words: &str, remedy: Remedy) -> Self {
-        Self { words: words.replace(char::is_control, " "), remedy, is_local: false, shared_id: None }
+        Self { words: words.replace(char::is_control, " "), remedy, is_local: false }
     }
 
-    pub(crate) fn local(self, shared_id: Option<&str>) -> Self {
-        Self { is_local: true, shared_id: shared_id.map(str::to_owned), ..self }
+    pub(crate) fn local(self) -> Self {
+        Self { is_local: true, ..self }
     }
 }
 

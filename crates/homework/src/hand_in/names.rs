@@ -1,4 +1,5 @@
-//! Normalises and compares students' names and IDs, allowing for word order, missing spaces and typing errors.
+//! Normalises and compares students' names and IDs. Case, accents, the order of words, separators and leading zeros do
+//! not matter.
 
 use crate::seat::{plain_id, unsigned};
 use icu_normalizer::properties::CanonicalCombiningClassMapBorrowed;
@@ -20,8 +21,6 @@ const CJK_START: char = '\u{2e80}';
 const ROTATIONS_MAX: usize = 8;
 /// The letters whose stroke or missing dot Unicode does not treat as an accent, each with its plain letter.
 const STROKED: [(char, char); 4] = [('đ', 'd'), ('ł', 'l'), ('ø', 'o'), ('ı', 'i')];
-/// Usual ways to write a letter, each with a common form. Passports have "ue" for ü, and in Chinese names "lv" or "lyu".
-const RESPELLINGS: &str = "ß=ss æ=a œ=o þ=th ð=d lyu=lu lv=lu nv=nu ae=a oe=o ue=u aa=a";
 
 /// The text in Unicode NFC. macOS stores file names decomposed.
 pub(crate) fn composed(text: &str) -> Cow<'_, str> {
@@ -36,23 +35,37 @@ pub(crate) fn is_combining(letter: char) -> bool {
     CanonicalCombiningClassMapBorrowed::new().get_u8(letter) != 0
 }
 
-/// Composed, in lower case, and without full-width forms.
+/// In lower case, and without accents and full-width forms. Marks of other scripts, such as Hindi's and Thai's, stay.
 pub fn plain(text: &str) -> String {
-    plain_id(&composed(text)).to_lowercase()
-}
-
-/// Like [`plain`], without accents. Marks of other scripts, such as Hindi's and Thai's, stay.
-pub(crate) fn without_accents(text: &str) -> String {
-    let text = plain(text);
+    let text = plain_id(text).to_lowercase();
+    if text.is_ascii() {
+        return text;
+    }
     let letters = DecomposingNormalizerBorrowed::new_nfd().normalize_iter(text.chars());
     let unstroked = |letter| STROKED.iter().find(|it| it.0 == letter).map_or(letter, |it| it.1);
-    letters.filter(|letter| !('\u{300}'..='\u{36f}').contains(letter)).map(unstroked).collect()
+    let letters: String = letters.filter(|letter| !('\u{300}'..='\u{36f}').contains(letter)).map(unstroked).collect();
+    composed(&letters).into_owned()
 }
 
-/// A form that "Müller", "Mueller" and "Muller" share. So do some different names, such as "Xu" and "Xue".
-pub(crate) fn respelled(text: &str) -> String {
-    let pairs = RESPELLINGS.split(' ').filter_map(|pair| pair.split_once('='));
-    pairs.fold(without_accents(text), |text, (spelling, common)| text.replace(spelling, common))
+/// What all spellings of a name share.
+pub(crate) fn name_key(name: &str) -> String {
+    let mut words = words_of(name);
+    words.sort_unstable();
+    words.join(" ")
+}
+
+/// What all spellings of an ID share. A spreadsheet removes a number's leading zeros, and a registrar may add a suffix,
+/// as in `00412348/1`. A mail address stays whole.
+pub(crate) fn id_key(id: &str) -> String {
+    const NUMBER_CHARS_MIN: usize = 5;
+    let id = plain(id);
+    if id.contains('@') {
+        return id;
+    }
+    let number = id.split_once('/').filter(|(number, suffix)| number.len() >= NUMBER_CHARS_MIN && suffix.len() == 1);
+    let mut key = number.map_or(&*id, |it| it.0).replace(|it: char| !it.is_alphanumeric(), "");
+    key.drain(..(key.len() - key.trim_start_matches('0').len()).min(key.len().saturating_sub(1)));
+    key
 }
 
 /// Like [`plain`], with [`FILLERS`] replaced by spaces, so that names can be found in a path or a cell.
@@ -124,17 +137,19 @@ impl Spelling {
     }
 }
 
-/// The rotations of a name's words, such as "Li Nan" and "Nan Li": platforms differ in where they put the family name.
+/// The rotations of a name's words, such as "Li Nan" and "Nan Li", which may be run together, and its sorted words.
 pub fn spellings(name: &str) -> Vec<Spelling> {
-    let words = words_of(name);
-    (0..words.len().min(ROTATIONS_MAX))
-        .map(|first| Spelling::of(&[&words[first..], &words[..first]].concat()))
-        .collect()
+    let mut words = words_of(name);
+    let rotated = |first| Spelling::of(&[&words[first..], &words[..first]].concat());
+    let mut all = Vec::from_iter((0..words.len().min(ROTATIONS_MAX)).map(rotated));
+    words.sort_unstable();
+    all.extend((words.len() > 2).then(|| Spelling::of(&words)));
+    all
 }
 
 /// Whether the platform's name has every word of a typed one. Canvas runs them together, the last name first.
 pub fn agrees(typed: &str, platform: &str) -> bool {
-    let (typed, platform) = (unsigned(typed).0.to_lowercase(), platform.to_lowercase());
+    let (typed, platform) = (plain(unsigned(typed).0), plain(platform));
     let mut words = typed.split(|it: char| !it.is_alphanumeric());
     !typed.is_empty() && words.all(|word| platform.contains(word))
 }
@@ -157,27 +172,17 @@ pub(crate) fn is_short_for(short: &str, long: &str) -> bool {
     words_of(short).iter().all(is_in_long)
 }
 
-/// Whether two names clearly belong to different people. If they share a word, and some other words share an initial
-/// ("Ada Example", "Ada Exmaple"), the difference counts as a typing error.
-pub(crate) fn are_apart(one: &str, other: &str) -> bool {
-    let (words, others) = (words_of(one), words_of(other));
-    let unshared_initials = |own: &[String], rest: &[String]| -> Vec<char> {
-        let unshared = own.iter().filter(|word| !rest.contains(word));
-        unshared.filter_map(|word| word.chars().next()).collect()
-    };
-    let (left, right) = (unshared_initials(&words, &others), unshared_initials(&others, &words));
-    let is_typo = left.len() < words.len() && left.iter().any(|initial| right.contains(initial));
-    let has_extra_word = left.len() < words.len() && (left.is_empty() || right.is_empty());
-    !(are_alike(one, other) || is_typo || has_extra_word)
+/// What IDs of one kind share, such as all student numbers, or all addresses at one host.
+pub(crate) fn id_shape(id: &str) -> String {
+    match id.split_once('@') {
+        Some((_, host)) => host.to_owned(),
+        None => id_key(id).replace(char::is_alphabetic, "a").replace(char::is_numeric, "9"),
+    }
 }
 
-/// Whether two IDs differ though they are of one kind, such as two student numbers. One person has only one of a kind.
+/// Whether two IDs differ though they are of one kind. One person has only one of a kind.
 pub(crate) fn contradict(one: &str, other: &str) -> bool {
-    let shape = |id: &str| match id.split_once('@') {
-        Some((_, host)) => host.to_owned(),
-        None => id.replace(char::is_alphabetic, "a").replace(char::is_numeric, "9"),
-    };
-    one != other && shape(one) == shape(other)
+    id_key(one) != id_key(other) && id_shape(one) == id_shape(other)
 }
 
 /// An ID, and of a mail address also what stands before the `@`.

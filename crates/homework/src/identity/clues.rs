@@ -1,187 +1,230 @@
-//! Matches a hand-in to rows of the roster, by trying clues from the most to the least reliable.
+//! The one rule. Each clue of a piece of work gives a set of students, and the work is assigned only if exactly one
+//! student, or one group, fits all of them.
 //!
-//! For example, the path `Sam Twin.txt` may match two namesakes, and the typed name `Sam (s104)` then chooses one.
-//! `unsigned` splits such a typed name into the name and the ID.
+//! The clues are its account, the name and the ID that were typed, and what stands in its path or in its table's row. An
+//! *account* is what a platform or a mail says of the author. Where it is in the list, a name or an ID that fits nobody
+//! is no clue.
 
-use super::roster::{By, Fit, Roster, Rows};
-use crate::hand_in::names::without_accents;
+use super::roster::Roster;
+use super::work::{By, Fit, Open, Rows, Why};
+use crate::hand_in::columns::is_mail;
+use crate::hand_in::names::{are_alike, words_of};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Source, Student};
-use crate::seat::{plain_id, unsigned};
+use crate::seat::unsigned_retyped;
 
-/// What can tell whose a hand-in is. "Sure" means that [`Evidence::is_sure`] holds.
-#[derive(Copy, Clone)]
-enum Clue {
-    /// The group that a platform names, or its own number for the student.
-    SureNumber,
-    /// An ID from the platform, from a table's column, or beside the typed name.
-    SureId,
-    SureName,
-    /// An ID or a whole name in the other cells of its row.
-    Cells,
-    /// An ID or a whole name in its path.
-    Path,
-    /// A group in its row, its path or its typed name.
-    Group,
-    /// The IDs of [`Self::SureId`], sure or not.
-    AnyId,
-    TypedName,
-    /// An ID anywhere in the typed name.
-    IdInTypedName,
-    /// The name of [`Self::SureName`], sure or not.
-    AnyName,
-    /// That name as a part of a listed one, such as a first name.
-    PartOfName,
+/// Where a clue comes from.
+#[derive(Copy, Clone, PartialEq, Eq)]
+enum Origin {
+    Account,
+    Typed,
+    /// A path or a table's cell.
+    Place,
+    /// A name that only shares a word with a listed one. It can agree with other clues, but decides nothing alone.
+    SharedWord,
 }
 
-/// The first clue that finds anybody decides. If it finds namesakes, later clues can only choose among those.
-const ORDER: [Clue; 11] = [
-    Clue::SureNumber,
-    Clue::SureId,
-    Clue::SureName,
-    Clue::Cells,
-    Clue::Path,
-    Clue::Group,
-    Clue::AnyId,
-    Clue::TypedName,
-    Clue::IdInTypedName,
-    Clue::AnyName,
-    Clue::PartOfName,
-];
-
-/// What a clue says.
-enum Lead {
-    /// The work is that of one of these rows.
-    Among(Rows, By),
-    /// No later clue can change this.
-    Settled(Fit),
+struct Clue {
+    rows: Rows,
+    by: By,
+    origin: Origin,
 }
 
-/// The roster rows that the hand-ins from one file or table row belong to.
-pub fn fit(roster: &Roster<'_>, student: &Student, source: &Source) -> Fit {
-    let evidence = Evidence::new(roster, student, source);
-    let typed_id_rows = roster.with_ids(evidence.typed_id().as_slice());
-    // Only a platform, a table or a sender outweighs the ID that was typed.
-    let must_match_typed_id = student.basis.is_students_own() && !typed_id_rows.is_empty();
-    match evidence.by_first_clue() {
-        Fit::Found(rows, _) if must_match_typed_id && rows.is_disjoint(&typed_id_rows) => {
-            Fit::Mixed(&rows | &typed_id_rows)
-        }
-        fit => fit,
-    }
-}
-
-struct Evidence<'a> {
+struct Clues<'a> {
     roster: &'a Roster<'a>,
-    student: &'a Student,
-    source: &'a Source,
-    in_path: Option<(Rows, By)>,
+    all: Vec<Clue>,
+    /// The group whose joint work it is, or the groups whose it may be.
     group: Option<Fit>,
 }
 
-impl<'a> Evidence<'a> {
-    fn new(roster: &'a Roster<'a>, student: &'a Student, source: &'a Source) -> Self {
-        // A platform has given the whole name, so a part of it is nobody else's.
-        let is_named = student.basis.is_platform() && !student.basis.is_guess();
-        let is_usable = |(rows, by): &(Rows, By)| !rows.is_empty() && (!is_named || *by == By::Id);
-        Self {
-            roster,
-            student,
-            source,
-            in_path: Some(roster.in_path(source)).filter(is_usable),
-            group: roster.group_in(source),
-        }
+/// Whose the work from this source is, by a list of the class.
+pub fn fit(roster: &Roster<'_>, student: &Student, source: &Source) -> Fit {
+    let mut clues = Clues { roster, all: Vec::new(), group: None };
+    clues.add_account(student);
+    clues.add_typed(&source.typed);
+    clues.add_places(student, source);
+    clues.decide()
+}
+
+/// Whose it is without a list, if `row` was made for its student. Only the typed name can be somebody else's.
+pub fn fit_unlisted(roster: &Roster<'_>, row: usize, source: &Source) -> Fit {
+    let account = Clue { rows: Rows::from([row]), by: By::Id, origin: Origin::Account };
+    let mut clues = Clues { roster, all: vec![account], group: None };
+    clues.add_name(unsigned_retyped(&source.typed).0);
+    clues.decide()
+}
+
+impl Clues<'_> {
+    fn add(&mut self, rows: Rows, by: By, origin: Origin) {
+        self.all.push(Clue { rows, by, origin });
     }
 
-    fn by_first_clue(&self) -> Fit {
-        let mut found = Rows::new();
-        for lead in ORDER.into_iter().filter_map(|clue| self.lead(clue)) {
-            let (rows, by) = match lead {
-                Lead::Settled(fit) if found.is_empty() => return fit,
-                Lead::Among(rows, by) | Lead::Settled(Fit::Found(rows, by)) => (rows, by),
-                Lead::Settled(_) => continue,
+    fn of(&self, origin: Origin) -> impl Iterator<Item = &Clue> {
+        self.all.iter().filter(move |clue| clue.origin == origin)
+    }
+
+    fn has_listed_account(&self) -> bool {
+        self.of(Origin::Account).any(|clue| !clue.rows.is_empty())
+    }
+
+    fn add_account(&mut self, student: &Student) {
+        let (roster, basis, name) = (self.roster, student.basis, &*student.account_name);
+        // For a group, Moodle's number is the group's own.
+        if let Some(group) = roster.group_of_account(student) {
+            let members = match &group {
+                Fit::Found(members, _) => members.clone(),
+                Fit::Open(open) => open.named.clone(),
             };
-            if found.is_empty() {
-                found = rows;
-            } else if !found.is_disjoint(&rows) {
-                found = &found & &rows;
-            }
-            if found.len() == 1 {
-                return Fit::Found(found, by);
+            self.add(members, By::Group, Origin::Account);
+            self.group = Some(group);
+            return;
+        }
+        self.add_number(student);
+        let ids = student.known_ids();
+        let first_listed = ids.iter().position(|id| !roster.with_id(id).is_empty());
+        let is_any_listed = first_listed.is_some();
+        // The address of whoever forwarded a mail counts only if its author's is not in the list.
+        for id in &ids[..first_listed.filter(|_| basis == Basis::Sender).map_or(ids.len(), |first| first + 1)] {
+            let rows = roster.with_id(id);
+            // A student may write from a private address, and a platform may have IDs of several kinds.
+            if !rows.is_empty() || !is_any_listed && !is_mail(id) && roster.has_ids_like(id) {
+                let is_account = basis != Basis::Columns || is_mail(id);
+                self.add(rows, By::Id, if is_account { Origin::Account } else { Origin::Typed });
             }
         }
-        match found.is_empty() {
-            true => Fit::Nobody,
-            false => Fit::Several(found),
+        let rows = roster.names.with_name(name);
+        if !rows.is_empty() {
+            self.add(rows, By::Name, if basis.is_platform() { Origin::Account } else { Origin::Typed });
+        } else if basis == Basis::Sender {
+            // A sender may be a tutor, so only what fits is a clue.
+            roster.search(name, None).into_iter().for_each(|(rows, by)| self.add(rows, by, Origin::Typed));
+        } else if !basis.is_guess() {
+            self.add_name(name);
         }
     }
 
-    fn lead(&self, clue: Clue) -> Option<Lead> {
-        let Self { roster, student, source, .. } = self;
-        let name = unsigned(source.row_name.as_ref().unwrap_or(&student.name)).0;
-        let among = |(rows, by)| Lead::Among(rows, by);
-        let named = |rows| Lead::Among(roster.without_contradicted(rows, &self.all_ids()), By::Name);
-        Some(match clue {
-            Clue::SureNumber | Clue::SureId | Clue::SureName if !self.is_sure() => return None,
-            Clue::AnyName | Clue::PartOfName if student.basis == Basis::File => return None,
-            Clue::SureNumber => Lead::Settled(roster.by_number(student, source, name)?),
-            Clue::SureId => Lead::Settled(roster.checked(roster.with_ids(&self.ids()), name)?),
-            Clue::SureName | Clue::AnyName => named(roster.names.with_name(name)),
-            Clue::Cells => among(roster.search(&source.cells.join(" "))),
-            Clue::Path => among(self.in_path.clone()?),
-            Clue::Group => match self.group.clone()? {
-                Fit::Found(members, _) if !roster.works_jointly(&members) => {
-                    Lead::Among(roster.member_in(source, &members), By::Name)
+    /// The platform's own number counts only if the list is that platform's.
+    fn add_number(&mut self, student: &Student) {
+        let roster = self.roster;
+        let Some(number) = student.ids.first().filter(|_| student.has_number) else { return };
+        let mut rows = roster.with_number(number);
+        match (student.basis, roster.is_worksheet()) {
+            (Basis::Moodle, true) => {
+                // Under another name, the number may be an unlisted group's that equals a student's by chance.
+                rows.retain(|row| !roster.has_groups() || are_alike(&roster.listed[*row].name, &student.account_name));
+                self.add(rows, By::Id, Origin::Account);
+            }
+            (Basis::Canvas | Basis::Columns, false)
+                if !rows.is_empty() && (student.basis == Basis::Canvas || roster.with_id(number).is_empty()) =>
+            {
+                self.add(rows, By::Id, Origin::Account);
+            }
+            _ => {}
+        }
+    }
+
+    fn add_typed(&mut self, typed: &str) {
+        let (name, id) = unsigned_retyped(typed);
+        self.add_name(name);
+        let Some(id) = id else { return };
+        let rows = self.roster.with_id(id);
+        // The list may have no IDs of the kind that students were asked for.
+        let should_be_listed = self.roster.has_ids_like(id) || self.roster.has_typed_ids && id.is_ascii();
+        if !rows.is_empty() || should_be_listed && !self.has_listed_account() {
+            self.add(rows, By::Id, Origin::Typed);
+        }
+    }
+
+    /// A name as it was written, perhaps with an ID in it.
+    fn add_name(&mut self, name: &str) {
+        let roster = self.roster;
+        let rows = roster.names.with_name(name);
+        if !rows.is_empty() {
+            return self.add(rows, By::Name, Origin::Typed);
+        }
+        if let Some((rows, rest)) = roster.take_id(name) {
+            self.add(rows, By::Id, Origin::Typed);
+            return self.add_name(&rest);
+        }
+        let words = words_of(name);
+        if words.is_empty() || roster.names.is_empty() || self.has_listed_account() || roster.group_at(name).is_some() {
+            return;
+        }
+        match roster.names.only_row_sharing(&words) {
+            Some(row) if words.iter().all(|word| roster.names.has_word(row, word)) => {
+                self.add(Rows::from([row]), By::Name, Origin::Typed);
+            }
+            Some(row) => self.add(Rows::from([row]), By::Name, Origin::SharedWord),
+            None => self.add(Rows::new(), By::Name, Origin::Typed),
+        }
+    }
+
+    fn add_places(&mut self, student: &Student, source: &Source) {
+        let roster = self.roster;
+        // A platform has given the whole name, so a part of it is nobody else's.
+        let has_whole_name = student.basis.is_platform() && !student.basis.is_guess();
+        let number = student.ids.first().filter(|_| student.has_number && student.basis.is_platform());
+        let in_path = roster.in_path(source, number.map(String::as_str));
+        for (rows, by) in in_path.into_iter().chain(roster.search(&source.cells.join(" "), None)) {
+            if !has_whole_name || by == By::Id && !rows.is_empty() {
+                self.add(rows, by, Origin::Place);
+            }
+        }
+        let Some(group) = roster.group_in(source).filter(|_| self.group.is_none()) else { return };
+        let is_personal =
+            self.of(Origin::Place).next().is_some() || !student.basis.is_students_own() && !self.all.is_empty();
+        match group {
+            Fit::Found(members, _) => {
+                let in_file_name = roster.member_in(source, &members);
+                if !is_personal
+                    && roster.works_jointly(&members)
+                    && (in_file_name.is_empty() || source.typed.is_empty())
+                {
+                    self.group = Some(Fit::Found(members.clone(), By::Group));
                 }
-                fit => Lead::Settled(fit),
-            },
-            Clue::AnyId => Lead::Among(roster.with_ids(&self.all_ids()), By::Id),
-            Clue::TypedName => named(roster.names.with_name(unsigned(&source.typed).0)),
-            Clue::IdInTypedName => among(Some(roster.search(&source.typed)).filter(|(_, by)| *by == By::Id)?),
-            Clue::PartOfName => {
-                // "José García" is a part of "José García López", but may as well be "Jose Garcia".
-                let longer = Some(roster.names.with_words(name)).filter(|rows| !rows.is_empty())?;
-                named(&longer | &roster.unaccented.with_name(&without_accents(name)))
+                let is_whole_group = self.group.is_some() || in_file_name.is_empty();
+                self.add(if is_whole_group { members } else { in_file_name }, By::Group, Origin::Place);
             }
-        })
+            Fit::Open(_) if is_personal => {}
+            Fit::Open(_) => self.group = Some(group),
+        }
     }
 
-    /// Whether the student's name and IDs outrank the clues in the path and the row.
-    fn is_sure(&self) -> bool {
-        let is_trusted = match self.student.basis {
-            Basis::Typed => self.in_path.is_none() && !self.is_of_whole_group(),
-            basis => !basis.is_students_own(),
+    fn decide(self) -> Fit {
+        let common = intersection(self.all.iter());
+        let members = match &self.group {
+            Some(Fit::Found(members, _)) => Some(members),
+            _ => None,
         };
-        is_trusted && self.source.doubt.is_none()
-    }
-
-    /// Whether the file may be a whole group's. Its typed name then shows only which member pressed *Hand in*.
-    fn is_of_whole_group(&self) -> bool {
-        match &self.group {
-            Some(Fit::Found(members, _)) => {
-                self.roster.works_jointly(members) && self.roster.member_in(self.source, members).is_empty()
-            }
-            group => group.is_some(),
+        if members.is_some_and(|members| self.all.iter().all(|clue| !clue.rows.is_disjoint(members))) {
+            return Fit::Found(members.cloned().unwrap_or_default(), By::Group);
         }
-    }
-
-    /// The IDs that came with the student, without a platform's own number.
-    fn ids(&self) -> Vec<String> {
-        let student = self.student;
-        if student.ids.is_empty() && !student.basis.is_platform() {
-            return Vec::from_iter(self.typed_id());
+        let deciding = self.all.iter().filter(|clue| clue.origin != Origin::SharedWord);
+        if let Some(by) = deciding.map(|clue| clue.by).min().filter(|_| common.len() == 1 && self.group.is_none()) {
+            return Fit::Found(common, if by == By::Id { By::Id } else { By::Name });
         }
-        // Under "ID" a table may have either kind of number.
-        let number_may_be_id = student.basis == Basis::Columns && self.is_sure();
-        let ids = student.ids.iter().skip(usize::from(student.has_number && !number_may_be_id));
-        ids.cloned().collect()
+        let fitting = || self.all.iter().filter(|clue| !clue.rows.is_empty());
+        let mut named: Rows = fitting().flat_map(|clue| &clue.rows).copied().collect();
+        let mut why = match intersection(fitting()).len() {
+            0 if !named.is_empty() => Why::Conflict,
+            2.. if !common.is_empty() => Why::Several,
+            _ => Why::Nobody,
+        };
+        if let Some(Fit::Open(groups)) = &self.group {
+            named.extend(&groups.named);
+            why = Why::Several;
+        }
+        let is_fit_name = self.all.iter().filter(|clue| clue.by != By::Id).map(|clue| !clue.rows.is_empty());
+        let is_author_named = self.has_listed_account() || is_fit_name.min() == Some(true);
+        let account = Some(intersection(self.of(Origin::Account))).filter(|rows| rows.len() == 1);
+        let likeliest = members.cloned().or(account).unwrap_or_default();
+        Fit::Open(Open { why, named, may_be_anybodys: !is_author_named, likeliest })
     }
+}
 
-    fn typed_id(&self) -> Option<String> {
-        unsigned(&self.source.typed).1.map(plain_id)
-    }
-
-    fn all_ids(&self) -> Vec<String> {
-        self.ids().into_iter().chain(self.typed_id()).collect()
-    }
+/// The rows that fit all of these clues; none if there is no clue.
+fn intersection<'a>(clues: impl Iterator<Item = &'a Clue>) -> Rows {
+    let sets = Vec::from_iter(clues.map(|clue| &clue.rows));
+    let smallest = sets.iter().copied().min_by_key(|rows| rows.len());
+    smallest.into_iter().flatten().copied().filter(|row| sets.iter().all(|rows| rows.contains(row))).collect()
 }

@@ -7,34 +7,26 @@
 //! A `part` is one component of a path. `Rows` is a set of the roster's rows, and so of students. A `Fit` says which
 //! rows a piece of work has been matched to so far.
 
-use super::roster::{By, Fit, Roster, Rows, hits, is_distinctive};
+use super::roster::{Roster, hits, is_distinctive, names_one};
+use super::work::{By, Fit, Open, Rows, Why, Work};
 use crate::hand_in::columns::{Column, column};
 use crate::hand_in::names::{plain, words_of};
-use crate::hand_in::{Doubt, Remedy, Source, Student};
+use crate::hand_in::{Doubt, Remedy, Source};
 use crate::intake::paths::parts as path_parts;
 use engine::i18n::{Lang, say};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Keywords in the titles of columns that identify a submission. All keywords are in lower case.
+/// Keywords in the titles of columns that identify a submission. All keywords are written as `plain` gives them.
 const SUBMISSION: &str = "submission|abgabe|einreichung|entrega|soumission|提交";
 /// Keywords for students who work together.
-const TEAM: &str = "group|team|pair|gruppe|grupo|équipe|equipo|组|队";
+const TEAM: &str = "group|team|pair|gruppe|grupo|equipe|equipo|组|队";
 /// Keywords for what students share without working together.
 const OTHER: &str = "section|class|course|cohort|crn|tutor|teacher|instructor|room|date|time|day|year|term|semester|\
     deadline|status|score|points|grade|kurs|datum|zeit|fecha|班|课|教师|日期|时间|年级|学期|专业|状态|成绩";
 /// Keywords for meetings, whose students may work alone or together.
-const MEETING: &str = "seminar|practical|übung|veranstaltung|实验";
+const MEETING: &str = "seminar|practical|ubung|veranstaltung|实验";
 /// More students than these are not taken for a group on a guess.
 const MEMBERS_MAX: usize = 8;
-
-/// A handed-in file or table row, with its match in the roster.
-pub struct Work<'a> {
-    /// The index of `student` among all students.
-    pub at: usize,
-    pub student: &'a Student,
-    pub source: &'a Source,
-    pub fit: Fit,
-}
 
 /// What the title of a column says that it holds.
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -133,7 +125,7 @@ impl Folder<'_> {
     fn is_personal(&self, roster: &Roster<'_>, work: &[Work<'_>]) -> bool {
         self.work.iter().map(|(at, _)| &work[*at]).any(|one| {
             !one.student.basis.is_students_own()
-                || roster.in_path(one.source).0.len() == 1
+                || names_one(&roster.in_path(one.source, None))
                 || !roster.member_in(one.source, &self.rows).is_empty()
         })
     }
@@ -170,7 +162,7 @@ pub fn share<'a>(roster: &Roster<'_>, work: &mut [Work<'a>], lang: Lang) -> (Vec
     };
     for folder in columns.values().flat_map(BTreeMap::values) {
         // A part that also names a student is that student's, whatever else it says.
-        if let Some((at, _)) = folder.work.iter().find(|(_, part)| roster.search(part).0.len() != 1) {
+        if let Some((at, _)) = folder.work.iter().find(|(_, part)| !names_one(&roster.search(part, None))) {
             record_path(&folder.rows, work[*at].source);
         }
     }
@@ -261,18 +253,18 @@ fn is_serial(cell: &str) -> bool {
     longest_number.len() >= SERIAL_DIGITS_MIN && !is_day || is_key
 }
 
-/// Credits `work` to `members`. That overrides a match by typed name, but a conflicting match by ID or by platform
-/// makes the result ambiguous.
+/// Credits `work` to `members`, unless its clues name only others.
 fn credit_to(work: &mut Work<'_>, members: &Rows) {
-    work.fit = match &work.fit {
+    let named = match &work.fit {
         Fit::Found(rows, by) if rows == members || *by == By::Group => return,
-        Fit::Mixed(rows) if !rows.is_subset(members) => return,
-        Fit::Found(rows, by)
-            if rows.is_disjoint(members) && (*by == By::Id || !work.student.basis.is_students_own()) =>
-        {
-            Fit::Several(rows | members)
-        }
-        _ => Fit::Found(members.clone(), if members.len() > 1 { By::Group } else { By::Id }),
+        Fit::Found(rows, _) => rows,
+        Fit::Open(open) => &open.named,
+    };
+    let is_conflict = matches!(work.fit, Fit::Open(Open { why: Why::Conflict, .. })) && !named.is_subset(members);
+    work.fit = if is_conflict || !named.is_empty() && named.is_disjoint(members) {
+        Fit::Open(Open { why: Why::Conflict, likeliest: members.clone(), ..Open::among(named | members) })
+    } else {
+        Fit::Found(members.clone(), if members.len() > 1 { By::Group } else { By::Id })
     };
 }
 

@@ -1,12 +1,11 @@
 //! The IDs and names that students gave with their work. They show what a list's columns hold where its titles do not.
 
-use super::listed::Listed;
 use crate::hand_in::Student;
 use crate::hand_in::columns::{Column, bare_id, is_like_id, is_like_name, is_mail};
-use crate::hand_in::names::{with_local_part, words_of};
+use crate::hand_in::names::{id_key, with_local_part, words_of};
 use crate::hand_in::who::Basis;
-use crate::seat::{plain_id, unsigned};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::seat::unsigned;
+use std::collections::BTreeSet;
 
 #[derive(Default)]
 pub struct Given {
@@ -15,32 +14,22 @@ pub struct Given {
     names: Vec<Vec<String>>,
 }
 
-/// A number without its leading zeros, which a spreadsheet removes, and without a registrar's suffix, as in `00412348/1`.
-/// Any other ID stays as it is.
-fn bare_number(id: &str) -> &str {
-    let number =
-        id.split_once('/').filter(|(number, suffix)| number.len() > 4 && suffix.len() == 1).map_or(id, |it| it.0);
-    if number.bytes().all(|it| it.is_ascii_digit()) { number.trim_start_matches('0') } else { id }
-}
-
 fn cells(rows: &[Vec<String>], column: usize) -> impl Iterator<Item = &str> {
     rows.iter().filter_map(move |row| row.get(column)).map(|cell| cell.trim()).filter(|cell| !cell.is_empty())
 }
 
 fn as_id(cell: &str) -> String {
-    bare_number(&plain_id(&bare_id(cell))).to_owned()
+    id_key(&bare_id(cell))
 }
 
 impl Given {
     pub fn of(students: &[Student]) -> Self {
-        let ids = students.iter().flat_map(|it| {
-            let has_platforms_number = it.basis.is_platform() && it.has_number;
-            it.ids.iter().skip(usize::from(has_platforms_number)).chain(it.signed.keys())
-        });
+        let typed = students.iter().flat_map(|it| &it.sources).filter_map(|source| unsigned(&source.typed).1);
+        let ids = students.iter().flat_map(Student::known_ids).map(String::as_str).chain(typed);
         // A file's or a folder's name may be anything, and Canvas runs a name's words together.
         let named = students.iter().filter(|it| !matches!(it.basis, Basis::File | Basis::Folder | Basis::Canvas));
         let names = named.map(|it| unsigned(&it.name).0).filter(|name| is_like_name(name));
-        Self { ids: ids.cloned().collect(), names: names.map(words_of).collect() }
+        Self { ids: ids.map(id_key).collect(), names: names.map(words_of).collect() }
     }
 
     /// The columns that hold given IDs which the known columns of IDs lack.
@@ -48,8 +37,8 @@ impl Given {
         let of_ids = (0..kinds.len()).filter(|column| kinds[*column] == Some(Column::Id));
         let known: BTreeSet<String> = of_ids.flat_map(|column| cells(rows, column)).map(as_id).collect();
         let mails = rows.iter().flatten().map(|cell| cell.trim()).filter(|cell| is_mail(cell));
-        let mails: BTreeSet<String> = mails.flat_map(with_local_part).map(plain_id).collect();
-        let wanted = self.ids.iter().filter(|id| !mails.contains(*id)).map(|id| bare_number(id));
+        let mails: BTreeSet<String> = mails.flat_map(with_local_part).map(id_key).collect();
+        let wanted = self.ids.iter().filter(|id| !mails.contains(*id)).map(String::as_str);
         let wanted = BTreeSet::from_iter(wanted.filter(|id| !known.contains(*id)));
         let holds_ids = |column: &usize| {
             let distinct: BTreeSet<String> = cells(rows, *column).map(as_id).collect();
@@ -80,18 +69,5 @@ impl Given {
         });
         candidates.retain(|column| has_names(column) || first_names.is_some_and(|first| first.abs_diff(*column) == 1));
         candidates
-    }
-
-    /// Gives a row each given ID that differs from its own only in leading zeros or a suffix, unless another row fits too.
-    pub(crate) fn add_other_spellings(&self, students: &mut [Listed]) {
-        let mut rows = BTreeMap::<String, BTreeSet<usize>>::new();
-        for (row, student) in students.iter().enumerate() {
-            student.ids.iter().for_each(|id| _ = rows.entry(bare_number(id).to_owned()).or_default().insert(row));
-        }
-        for id in &self.ids {
-            if let Some(row) = rows.get(bare_number(id)).filter(|rows| rows.len() == 1).and_then(BTreeSet::first) {
-                kit::add_once(&mut students[*row].ids, id.clone());
-            }
-        }
     }
 }

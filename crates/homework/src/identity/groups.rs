@@ -1,6 +1,6 @@
 //! Finds a group by its name, which a platform or a file system may have changed.
 
-use super::roster::{By, Fit, Rows};
+use super::work::{By, Fit, Open, Rows};
 use crate::hand_in::names::{Spelling, plain, words_of};
 use std::collections::BTreeMap;
 
@@ -43,7 +43,7 @@ impl Groups {
         })
     }
 
-    /// The group with these words whose name has the highest `exactness`; a tie gives `Fit::Several`. `None` from
+    /// The group with these words whose name has the highest `exactness`; a tie leaves it open. `None` from
     /// `exactness` excludes a name. At 0, its word boundaries must fit too.
     fn best(&self, words: &[impl AsRef<str>], exactness: impl Fn(&str) -> Option<usize>) -> Option<Fit> {
         let letters: String = words.iter().map(AsRef::as_ref).collect();
@@ -57,7 +57,7 @@ impl Groups {
         match found[..] {
             [] => None,
             [members] => Some(Fit::Found(members.clone(), By::Group)),
-            _ => Some(Fit::Several(found.into_iter().flatten().copied().collect())),
+            _ => Some(Fit::Open(Open::among(found.into_iter().flatten().copied().collect()))),
         }
     }
 }

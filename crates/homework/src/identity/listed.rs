@@ -7,10 +7,11 @@ use super::folders::may_title_groups;
 use super::given::Given;
 use super::groups::TITLES;
 use super::name_index::NameIndex;
-use super::roster::{Rows, is_distinctive};
+use super::roster::is_distinctive;
+use super::work::Rows;
 use crate::hand_in::columns::{Column, bare_id, column, is_like_id, is_like_name, is_mail};
-use crate::hand_in::names::{composed, contradict, is_short_for, joined, plain, words_of};
-use crate::seat::{plain_id, signed};
+use crate::hand_in::names::{composed, contradict, id_key, is_short_for, joined, name_key, plain, words_of};
+use crate::seat::{plain_id, signed, unsigned_retyped};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// What Moodle's worksheet says of a hand-in that its student has not submitted.
@@ -32,7 +33,7 @@ const PATH_CELL_BYTES_MAX: usize = 64;
 const GROUP_BYTES_MAX: usize = 128;
 
 /// A student's row.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Listed {
     pub name: String,
     /// The platform's own number, which no student types.
@@ -47,6 +48,8 @@ pub struct Listed {
     pub repeated_cells: Vec<(String, String)>,
     /// The row's index among the file's CSV records.
     pub record: usize,
+    /// The records of the further rows that list the same student.
+    pub repeats: Vec<usize>,
     /// Whether it is a row of Moodle's worksheet.
     pub is_participant: bool,
     pub is_draft: bool,
@@ -68,7 +71,9 @@ impl Listed {
 
     /// The name with an ID, for a message.
     pub fn full_name(&self) -> String {
-        self.ids.first().or(self.id()).map_or_else(|| self.name.clone(), |id| signed(&self.name, id))
+        let id = self.ids.iter().find(|id| !id.contains('@')).or(self.ids.first()).or(self.id());
+        let id = id.filter(|id| **id != self.name && unsigned_retyped(&self.name).1.is_none());
+        id.map_or_else(|| self.name.clone(), |id| signed(&self.name, id))
     }
 }
 
@@ -288,22 +293,36 @@ fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodl
         ids,
         groups: cells_of_kind(Some(Column::Group)).map(str::to_owned).chain(further_groups).collect(),
         others: others().filter(|cell| cell.len() <= GROUP_BYTES_MAX).map(str::to_owned).collect(),
-        unique_cells: Vec::new(),
-        repeated_cells: Vec::new(),
         record,
-        may_be_remark: false,
-        may_be_merged: false,
-        taken_for: None,
         is_participant: participant.is_some(),
         is_draft: others().any(|cell| DRAFT.iter().any(|word| cell.starts_with(word))),
+        ..Listed::default()
     })
+}
+
+/// Each student once. Rows with the same ID and name are one student's, as in a list with a row for each section.
+pub(crate) fn without_repeats(rows: Vec<Listed>) -> Vec<Listed> {
+    let (mut students, mut index_by_key) = (Vec::<Listed>::new(), BTreeMap::new());
+    for row in rows {
+        let key = row.id().map(|id| (id_key(id), name_key(&row.name)));
+        let index = key.map_or(students.len(), |key| *index_by_key.entry(key).or_insert(students.len()));
+        let Some(first) = students.get_mut(index) else {
+            students.push(row);
+            continue;
+        };
+        first.repeats.push(row.record);
+        first.ids.extend(row.ids);
+        first.groups.extend(row.groups);
+        first.repeated_cells.extend(row.repeated_cells);
+    }
+    students
 }
 
 /// Gives each student the IDs and groups that a roster has for them: by an ID, or else by a name that each list has once.
 pub(crate) fn enrich(students: &mut [Listed], roster: &[Listed]) {
-    let ids = roster.iter().zip(0..).flat_map(|(it, row)| it.ids.iter().map(move |id| (id, row)));
-    let ids: BTreeMap<&String, usize> = ids.collect();
-    let by_id = |own: &Listed| own.ids.iter().find_map(|id| ids.get(id).copied());
+    let ids = roster.iter().zip(0..).flat_map(|(it, row)| it.ids.iter().map(move |id| (id_key(id), row)));
+    let ids: BTreeMap<String, usize> = ids.collect();
+    let by_id = |own: &Listed| own.ids.iter().find_map(|id| ids.get(&id_key(id)).copied());
     let (mut candidates, mut match_counts) = (namesakes(students, roster), vec![0; roster.len()]);
     for (own, rows) in students.iter().zip(&mut candidates) {
         if let Some(row) = by_id(own) {
@@ -338,7 +357,7 @@ fn namesakes(students: &[Listed], roster: &[Listed]) -> Vec<Rows> {
     let mut candidates: Vec<Rows> = students.iter().map(|it| index.with_name(&it.name)).collect();
     let taken: Rows = candidates.iter().flatten().copied().collect();
     for (rows, own) in candidates.iter_mut().zip(students).filter(|it| it.0.is_empty()) {
-        *rows = &index.with_words(&own.name) | &index.with_rare_word(&own.name);
+        *rows = index.with_rare_word(&own.name);
         rows.retain(|row| {
             !taken.contains(row)
                 && (is_short_for(&roster[*row].name, &own.name) || is_short_for(&own.name, &roster[*row].name))

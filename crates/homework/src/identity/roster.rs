@@ -1,7 +1,7 @@
 //! Finds the students of a roster in what came with a hand-in: its path, its row, its sender and the typed name.
 //!
 //! Texts are searched for runs of words that equal an ID, a name or a group's name. A search gives the matching rows,
-//! and what they matched by: `hw2_s101.txt` gives the row with the ID `s101`, and `By::Id`. `clues` ranks the results.
+//! and what they matched by: `hw2_s101.txt` gives the row with the ID `s101`, and `By::Id`. Each match is a clue.
 //!
 //! An *ID* is one that students know, such as a user name. A *number* is a platform's internal key. A `Source` is the
 //! file or table row that held a hand-in, and a *part* is one component of its path.
@@ -9,43 +9,18 @@
 use super::groups::{Groups, TITLES};
 use super::listed::Listed;
 use super::name_index::NameIndex;
-use crate::hand_in::names::{
-    Spelling, are_alike, contradict, plain, searchable, with_local_part, without_accents, words, words_of,
-};
+use super::work::{By, Fit, Rows};
+use crate::hand_in::names::{id_key, id_shape, plain, searchable, with_local_part, words, words_of};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Source, Student};
 use crate::intake::paths::parts as path_parts;
-use crate::seat::unsigned;
+use crate::seat::{unsigned, unsigned_retyped};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most words in a name or an ID.
 const WORDS_MAX: usize = 8;
 
-/// Indexes of rows in a roster.
-pub type Rows = BTreeSet<usize>;
 type Index = BTreeMap<String, Rows>;
-
-/// What a student was found by.
-#[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
-pub enum By {
-    Id,
-    Name,
-    Group,
-}
-
-/// The result of matching a hand-in against the roster.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Fit {
-    /// One student's, or all these members'.
-    Found(Rows, By),
-    /// It could be the work of any of these.
-    Several(Rows),
-    /// Its ID is one student's, and its name another's.
-    Mixed(Rows),
-    /// Nobody's, but its name or its ID is nearly that of these, who lack work.
-    Near(Rows),
-    Nobody,
-}
 
 /// A list of students, to be searched.
 #[derive(Default)]
@@ -54,9 +29,11 @@ pub struct Roster<'a> {
     /// Rows by the platform's internal number for the student.
     numbers: Index,
     ids: Index,
+    /// The kinds of its IDs.
+    id_shapes: BTreeSet<String>,
+    /// Whether it has any ID that a student has typed.
+    pub has_typed_ids: bool,
     pub names: NameIndex,
-    /// The names without their accents.
-    pub unaccented: NameIndex,
     groups: Groups,
     /// Possible groups: the cells under unknown titles in Moodle's grading worksheet.
     others: Groups,
@@ -68,15 +45,15 @@ pub struct Roster<'a> {
 
 impl<'a> Roster<'a> {
     pub fn new(listed: &'a [Listed], students: &[Student]) -> Self {
-        let names = NameIndex::new(listed.iter().map(|it| &it.name));
-        let unaccented = NameIndex::new(listed.iter().map(|it| without_accents(&it.name)));
-        let mut roster = Self { listed, names, unaccented, ..Self::default() };
+        let names = NameIndex::new(listed.iter().map(|it| unsigned_retyped(&it.name).0));
+        let id_shapes = listed.iter().flat_map(|it| &it.ids).map(|id| id_shape(id)).collect();
+        let mut roster = Self { listed, names, id_shapes, ..Self::default() };
         for (row, one) in listed.iter().enumerate() {
             let enter = |index: &mut Index, keys: &mut dyn Iterator<Item = String>| {
                 keys.for_each(|key| _ = index.entry(key).or_default().insert(row))
             };
             enter(&mut roster.numbers, &mut one.number.iter().cloned());
-            enter(&mut roster.ids, &mut one.ids.iter().flat_map(|id| with_local_part(id)).map(plain));
+            enter(&mut roster.ids, &mut one.ids.iter().flat_map(|id| with_local_part(id)).map(id_key));
             one.groups.iter().for_each(|name| roster.groups.add(name, row));
             one.others.iter().for_each(|cell| roster.others.add(cell, row));
         }
@@ -88,6 +65,8 @@ impl<'a> Roster<'a> {
             roster.shared = sources().map(common).min().unwrap_or(0);
         }
         roster.add_columns_in_paths(&sources().collect::<Vec<_>>());
+        let mut typed_ids = sources().filter_map(|source| unsigned_retyped(&source.typed).1);
+        roster.has_typed_ids = typed_ids.any(|id| !roster.with_id(id).is_empty());
         for source in sources() {
             if let Some(Fit::Found(group, _)) = roster.group_in(source) {
                 let member = roster.member_in(source, &group).first().map(|row| listed[*row].name.as_str());
@@ -103,13 +82,13 @@ impl<'a> Roster<'a> {
         let mut columns = BTreeMap::<&str, Index>::new();
         for (row, one) in self.listed.iter().enumerate() {
             for (title, cell) in one.unique_cells.iter().filter(|it| is_distinctive(&it.1)) {
-                columns.entry(title).or_default().entry(plain(cell)).or_default().insert(row);
+                columns.entry(title).or_default().entry(id_key(cell)).or_default().insert(row);
             }
         }
         columns.retain(|_, column| {
             let rows_in = |source: &&Source| -> Option<Rows> {
                 let parts = self.own_parts(source).into_iter();
-                parts.flat_map(|part| hits(part, |exact, _| column.get(exact).cloned())).next()
+                parts.flat_map(|part| hits(part, |exact, _| column.get(&id_key(exact)).cloned())).next()
             };
             let found: Vec<Rows> = sources.iter().filter_map(rows_in).collect();
             // A word that all paths have, such as the year, names nobody.
@@ -131,69 +110,43 @@ impl<'a> Roster<'a> {
         self.listed.iter().find(|it| !it.may_be_remark).is_some_and(|it| it.is_participant)
     }
 
-    /// Matches by the group that a platform names, or by its internal number for the student. `None` leaves the
-    /// decision to other clues, as when the roster comes from another platform.
-    pub fn by_number(&self, student: &Student, source: &Source, name: &str) -> Option<Fit> {
-        let possible_group = || {
-            let may_be_group = student.basis == Basis::Moodle && self.names.with_name(name).is_empty();
-            may_be_group.then(|| self.others.named(name)).flatten()
-        };
-        // For a group, Moodle's number is the group's own.
-        if student.basis.is_platform()
-            && let Some(group) = self.groups.named(name).or_else(possible_group)
-        {
-            return Some(group);
-        }
-        let number = student.ids.first().filter(|_| student.has_number)?;
-        let rows = self.numbers.get(number).cloned().unwrap_or_default();
-        let is_alike = rows.iter().any(|row| are_alike(&self.listed[*row].name, name));
-        match (student.basis, self.is_worksheet()) {
-            // With a different name, the number may be an unlisted group's that equals a student's by chance.
-            (Basis::Moodle, true) if !is_alike && !self.groups.is_empty() => Some(Fit::Nobody),
-            (Basis::Moodle, true) => Some(self.checked(rows, name).unwrap_or(Fit::Nobody)),
-            // The name differs and the path names somebody else, so the file may only look like Canvas's.
-            (Basis::Canvas, false) if !is_alike && !self.in_path(source).0.is_subset(&rows) => None,
-            (Basis::Canvas | Basis::Columns, false) => self.checked(rows, name),
-            _ => None,
-        }
+    pub(crate) fn has_groups(&self) -> bool {
+        !self.groups.is_empty()
     }
 
-    /// Cross-checks `rows`, which were found by ID, against the name beside that ID. `None` if there are no rows.
-    pub fn checked(&self, rows: Rows, name: &str) -> Option<Fit> {
-        let first = *rows.first()?;
-        let by_full_name = Some(self.names.with_name(name)).filter(|rows| !rows.is_empty());
-        let is_other_spelling = by_full_name.is_none() && are_alike(&self.listed[first].name, name);
-        let by_name = by_full_name.unwrap_or_else(|| self.names.with_words(name));
-        let by_both: Rows = rows.intersection(&by_name).copied().collect();
-        Some(if by_both.len() == 1 {
-            Fit::Found(by_both, By::Id)
-        } else if rows.len() > 1 {
-            Fit::Several(rows)
-        } else if by_name.is_empty() || is_other_spelling {
-            Fit::Found(rows, By::Id)
-        } else {
-            Fit::Mixed(&rows | &by_name)
-        })
+    /// The group for which a platform has named an account.
+    pub(crate) fn group_of_account(&self, student: &Student) -> Option<Fit> {
+        let name = Some(&student.account_name).filter(|_| student.basis.is_platform())?;
+        let may_be_group = || student.basis == Basis::Moodle && self.names.with_name(name).is_empty();
+        self.groups.named(name).or_else(|| self.others.named(name).filter(|_| may_be_group()))
     }
 
-    /// Removes the rows that have none of `ids`, but a different ID of the same form.
-    pub(crate) fn without_contradicted(&self, mut rows: Rows, ids: &[String]) -> Rows {
-        rows.retain(|row| {
-            let own = &self.listed[*row].ids;
-            ids.iter().any(|id| own.contains(id)) || !ids.iter().any(|id| own.iter().any(|other| contradict(id, other)))
-        });
-        rows
+    pub(crate) fn with_number(&self, number: &str) -> Rows {
+        self.numbers.get(number).cloned().unwrap_or_default()
     }
 
-    /// The rows that have one of `ids`, or failing that, the part of one before its `@`.
-    pub(crate) fn with_ids(&self, ids: &[String]) -> Rows {
-        let whole: Rows = ids.iter().filter_map(|id| self.ids.get(&plain(id))).flatten().copied().collect();
+    /// The rows that have an ID, or failing that, the part of it before its `@`.
+    pub(crate) fn with_id(&self, id: &str) -> Rows {
         // What stands before the `@` of a private address may be anybody's user name, unless it has digits.
-        let local = ids
-            .iter()
-            .filter_map(|id| id.split_once('@'))
-            .filter(|(user, _)| whole.is_empty() && user.contains(char::is_numeric));
-        &whole | &local.filter_map(|(user, _)| self.ids.get(user)).flatten().copied().collect()
+        let user = id.split_once('@').map(|it| it.0).filter(|user| user.contains(char::is_numeric));
+        [id].into_iter().chain(user).find_map(|id| self.ids.get(&id_key(id))).cloned().unwrap_or_default()
+    }
+
+    /// Whether it has IDs of this one's kind.
+    pub(crate) fn has_ids_like(&self, id: &str) -> bool {
+        self.id_shapes.contains(&id_shape(id))
+    }
+
+    /// The rows of the first ID with digits in a text, and the text without it.
+    pub(crate) fn take_id(&self, text: &str) -> Option<(Rows, String)> {
+        let look_up = |exact: &str, _: &[&str]| {
+            let is_whole = exact == plain(text);
+            let rows = self.ids.get(&id_key(exact))?;
+            (is_whole || exact.contains(char::is_numeric) && is_distinctive(exact))
+                .then(|| (rows.clone(), exact.to_owned()))
+        };
+        let (rows, id) = hits(text, look_up).into_iter().next()?;
+        Some((rows, searchable(text).replacen(&id, " ", 1)))
     }
 
     /// The parts of a path that can name its student, the innermost first.
@@ -201,27 +154,24 @@ impl<'a> Roster<'a> {
         let parts: Vec<&str> = path_parts(&source.path).skip(self.shared).filter(|_| !source.is_shared).collect();
         // Where nothing shows which folders are the teacher's, only the file and its own folder count against a typed name.
         let most = if self.shared == 0 && !source.typed.is_empty() { 2 } else { parts.len() };
-        parts.into_iter().rev().take(most).collect()
+        // The site names its file after the typed name, which shows only who pressed *Hand in*.
+        let is_sites = |part: &str| part.starts_with("netsplit-") && part.ends_with(".txt") && !source.typed.is_empty();
+        parts.into_iter().rev().take(most).map(|part| if is_sites(part) { "" } else { part }).collect()
     }
 
-    /// The rows whose IDs or names appear in a source's path.
-    pub(crate) fn in_path(&self, source: &Source) -> (Rows, By) {
-        // In `Ada_7001_assignsubmission_file`, 7001 is Moodle's number. It is removed, lest it match somebody's ID.
-        let own = |part: &str| match part.split_once("_assignsubmission_") {
-            Some((before, after)) => self.search(&format!("{} {after}", before.trim_end_matches(char::is_numeric))),
-            None => match self.search(part) {
-                (rows, By::Name) => (self.without_contradicted(rows, &numbers_in(part)), By::Name),
-                found => found,
-            },
-        };
-        let found = self.own_parts(source).into_iter().map(own).filter(|found| !found.0.is_empty());
-        // An outer folder can choose among namesakes. If it names somebody else, the work could be either's.
-        found
-            .reduce(|(inner, inner_by), (outer, outer_by)| match &inner & &outer {
-                both if both.is_empty() => (&inner | &outer, inner_by),
-                both => (both, inner_by.min(outer_by)),
-            })
-            .unwrap_or((Rows::new(), By::Id))
+    /// What [`Self::search`] finds in a source's path. A number beside a name fits nobody if it only looks like an ID.
+    pub(crate) fn in_path(&self, source: &Source, platforms_number: Option<&str>) -> Vec<(Rows, By)> {
+        let mut all = Vec::new();
+        for part in self.own_parts(source) {
+            let found = self.search(part, platforms_number);
+            let has_only_names = !found.is_empty() && found.iter().all(|(_, by)| *by == By::Name);
+            let is_id = |number: &String| Some(&**number) != platforms_number && self.has_ids_like(number);
+            if has_only_names && source.typed.is_empty() && numbers_in(part).iter().any(is_id) {
+                all.push((Rows::new(), By::Id));
+            }
+            all.extend(found);
+        }
+        all
     }
 
     /// The `members` whose names share a word with the source's file name.
@@ -231,27 +181,30 @@ impl<'a> Roster<'a> {
         members.iter().copied().filter(is_named).collect()
     }
 
-    /// The group that a source's cells, path or typed name mention. A text with several mentions is ignored.
+    /// The group that a source's cells, path or typed name mention.
     pub(crate) fn group_in(&self, source: &Source) -> Option<Fit> {
+        let cells = source.cells.iter().map(String::as_str);
+        let mut texts = cells.chain(self.own_parts(source)).chain([unsigned(&source.typed).0]);
+        let group = texts.find_map(|text| self.group_at(text))?;
+        (!matches!(&group, Fit::Found(members, _) if self.is_section(members))).then_some(group)
+    }
+
+    /// The group that a text mentions, unless it mentions several.
+    pub(crate) fn group_at(&self, text: &str) -> Option<Fit> {
+        if self.groups.is_empty() {
+            return None;
+        }
         // A group "2" is named by "Group 2", but not by "Sheet 2".
-        let found = |text: &str| {
-            hits(text, |_, words| {
-                let joined = words.concat();
-                let is_distinctive = joined.chars().count() > 2 && !joined.chars().all(char::is_numeric);
-                let after_group_word = || {
-                    let rest = TITLES.iter().find_map(|title| words[0].strip_prefix(title))?;
-                    self.groups.in_text(&[&[rest], &words[1..]].concat(), text)
-                };
-                self.groups.in_text(words, text).filter(|_| is_distinctive).or_else(after_group_word)
-            })
-        };
-        let texts =
-            source.cells.iter().map(String::as_str).chain(self.own_parts(source)).chain([unsigned(&source.typed).0]);
-        texts
-            .filter(|_| !self.groups.is_empty())
-            .map(found)
-            .find_map(|mut all| if all.len() == 1 { all.pop() } else { None })
-            .filter(|fit| !matches!(fit, Fit::Found(members, _) if self.is_section(members)))
+        let mut all = hits(text, |_, words| {
+            let joined = words.concat();
+            let is_distinctive = joined.chars().count() > 2 && !joined.chars().all(char::is_numeric);
+            let after_group_word = || {
+                let rest = TITLES.iter().find_map(|title| words[0].strip_prefix(title))?;
+                self.groups.in_text(&[&[rest], &words[1..]].concat(), text)
+            };
+            self.groups.in_text(words, text).filter(|_| is_distinctive).or_else(after_group_word)
+        });
+        all.pop().filter(|_| all.is_empty())
     }
 
     /// Whether a group is made of several smaller ones, as a tutor's is. A folder with its name is not its joint work.
@@ -266,25 +219,27 @@ impl<'a> Roster<'a> {
         names.collect::<BTreeSet<_>>().into_iter().filter(is_subgroup).count() > 1
     }
 
-    /// The students whose IDs or whole names stand in a text. If some rows fit every match, only those are returned.
-    /// The `By` is the strongest among the matches.
-    pub fn search(&self, text: &str) -> (Rows, By) {
-        let found = hits(text, |exact, words| {
+    /// The rows of each ID and each whole name in a text. A platform's own number is left out, lest it match an ID.
+    pub fn search(&self, text: &str, platforms_number: Option<&str>) -> Vec<(Rows, By)> {
+        hits(text, |exact, words| {
             let number =
                 self.numbers.get(exact).filter(|rows| rows.iter().all(|row| !self.listed[*row].is_participant));
-            let by_id = self.ids.get(exact).or(number).filter(|_| is_distinctive(exact));
-            let by_name = Some(self.names.spelled(&Spelling::of(words))).filter(|rows| !rows.is_empty());
+            let key = id_key(exact);
+            let by_id =
+                self.ids.get(&key).or(number).filter(|_| is_distinctive(&key) && Some(exact) != platforms_number);
+            let by_name = Some(self.names.with_words(words)).filter(|rows| !rows.is_empty());
             match (by_id, by_name) {
                 (Some(ids), Some(names)) => Some((ids | &names, By::Name)),
                 (Some(ids), None) => Some((ids.clone(), By::Id)),
                 (None, names) => Some((names?, By::Name)),
             }
-        });
-        let by = found.iter().map(|(_, by)| *by).min().unwrap_or(By::Id);
-        let all = || found.iter().map(|(rows, _)| rows.clone());
-        let common = all().reduce(|one, other| &one & &other).filter(|rows| !rows.is_empty());
-        (common.unwrap_or_else(|| all().flatten().collect()), by)
+        })
     }
+}
+
+/// Whether the results of a search name exactly one student.
+pub(crate) fn names_one(found: &[(Rows, By)]) -> bool {
+    found.iter().map(|(rows, _)| rows.clone()).reduce(|one, other| &one & &other).is_some_and(|rows| rows.len() == 1)
 }
 
 /// Whether an ID is long enough to be looked for in a text. A short number may be that of a sheet or a copy.

@@ -9,13 +9,14 @@
 
 use super::owners;
 use crate::hand_in::columns::{is_rounded, rounded_words};
-use crate::hand_in::names::{agrees, are_alike, are_apart};
+use crate::hand_in::names::{agrees, are_alike};
 use crate::hand_in::who::{Basis, Receipts, Who};
 use crate::hand_in::{Doubt, HandIn, Note, Pile, RawHandIn, Remedy, Row, Source, Student};
 use crate::intake::paths;
 use crate::seat::{plain_id, signed, unsigned, unsigned_retyped};
 use engine::i18n::{Lang, say};
 use std::collections::{BTreeMap, BTreeSet};
+use xxhash_rust::xxh64::xxh64;
 
 /// The most names that a doubt quotes.
 const QUOTED_MAX: usize = 3;
@@ -34,7 +35,7 @@ impl Sorting<'_> {
         self.drop_wrong_guesses();
         self.split_mailing_lists();
         self.check_guessed_owners();
-        self.check_ids();
+        self.check_rounded_ids();
         self.name_the_nameless();
         self.check_typed_names();
         self.name_owners();
@@ -58,20 +59,18 @@ impl Sorting<'_> {
     }
 
     fn add_to_student(&mut self, raw: RawHandIn, student_index: usize) {
-        let (student, is_work) = (&mut self.pile.students[student_index], raw.is_work());
-        if let Some(id) = unsigned(&raw.name).1.map(plain_id).filter(|_| raw.basis == Basis::Typed) {
-            // Remember each typed ID, and whether it ever came with this student's own name.
-            *student.signed.entry(id).or_default() |= agrees(&raw.name, &student.name);
-        }
-        let source = Source {
-            path: self.pile.files.get(raw.file).cloned().unwrap_or_default(),
-            typed: if raw.basis == Basis::Typed { raw.name.clone() } else { String::new() },
-            row_name: (raw.who.as_ref())
-                .filter(|who| who.basis == Basis::Columns && !who.name.is_empty())
-                .map(|who| who.name.clone()),
-            ..raw.source
-        };
-        if student.sources.last() != Some(&source) {
+        let (is_work, path) = (raw.is_work(), self.pile.files.get(raw.file).cloned().unwrap_or_default());
+        let typed = if raw.basis == Basis::Typed { raw.name.clone() } else { String::new() };
+        let mut source = Source { path, typed, ..raw.source };
+        let student = &mut self.pile.students[student_index];
+        // Namesakes' lines may stand in one text, so work ends at another name, and where a task comes again.
+        let is_own = |it: &&HandIn| (it.student, it.source + 1) == (student_index, student.sources.len());
+        let mut before = self.pile.hand_ins.iter().rev().take_while(is_own).peekable();
+        let is_continued = before.peek().is_some() && !before.any(|it| raw.task.as_ref() == Some(&it.row.cells[1]));
+        source.tag = student.sources.last().map_or(0, |last| last.tag);
+        if !is_continued || student.sources.last() != Some(&source) {
+            let name = String::from_iter(paths::parts(&source.path).rev().take(2));
+            source.tag = xxh64((name + &raw.link).as_bytes(), 0) as u16;
             student.sources.push(source);
         }
         if is_work {
@@ -110,11 +109,10 @@ impl Sorting<'_> {
     }
 
     /// Like [`Self::doubt`], for one that leaves the marks of other students alone.
-    fn local_doubt(&mut self, about: &[usize], why: &str, remedy: Remedy, shared_id: Option<&str>) {
+    fn local_doubt(&mut self, about: &[usize], why: &str, remedy: Remedy) {
         let count = self.pile.doubts.len();
         self.doubt(about, why, remedy);
-        let new = self.pile.doubts.split_off(count);
-        self.pile.doubts.extend(new.into_iter().map(|doubt| doubt.local(shared_id)));
+        self.pile.doubts[count..].iter_mut().for_each(|doubt| doubt.is_local = true);
     }
 
     fn typed_names(&self, group: &[usize]) -> BTreeSet<String> {
@@ -190,26 +188,13 @@ impl Sorting<'_> {
         }
     }
 
-    /// Adds a doubt for a rounded ID, and for an ID beside two different names, which is mistyped or no ID at all.
-    fn check_ids(&mut self) {
+    fn check_rounded_ids(&mut self) {
         for group in
             self.grouped(|raw| raw.who.as_ref().filter(|who| who.basis == Basis::Columns)?.ids.first().cloned())
         {
             let mut ids = self.raw_hand_ins[group[0]].who.iter().flat_map(|who| &who.ids);
             if let Some(why) = ids.find(|id| is_rounded(id)).map(|id| rounded_words(id, self.lang)) {
                 self.doubt(&group, &why, Remedy::OtherFile);
-            }
-            let mut all =
-                group.iter().filter_map(|at| self.raw_hand_ins[*at].who.as_ref()).filter(|who| !who.name.is_empty());
-            let Some(first) = all.next() else { continue };
-            if let Some(other) = all.find(|who| are_apart(&first.name, &who.name)) {
-                let (id, names) = (first.ids[0].clone(), quoted([&first.name, &other.name].into_iter()));
-                let why = say!(
-                    self.lang,
-                    "the ID {id} stands beside several names: {names}",
-                    "标识 {id} 对应着多个姓名：{names}"
-                );
-                self.local_doubt(&group, &why, Remedy::Correction, Some(&id));
             }
         }
     }
@@ -281,7 +266,7 @@ impl Sorting<'_> {
                 doubts.push((group, why));
             }
         }
-        doubts.iter().for_each(|(group, why)| self.local_doubt(group, why, Remedy::Roster, None));
+        doubts.iter().for_each(|(group, why)| self.local_doubt(group, why, Remedy::Roster));
     }
 
     /// One folder with all programs may be a student's, or the place where the teacher saved everybody's.
@@ -344,40 +329,41 @@ fn original_file_name(path: &str, who: &Who) -> String {
 
 /// The key by which hand-ins are grouped. Its prefix keeps equal numbers from different numbering schemes apart.
 fn key(raw: &RawHandIn) -> String {
+    let (typed_name, typed_id) = unsigned_retyped(&raw.name);
     let name = match &raw.who {
         // A group's number can be a participant's too.
-        Some(who) if who.basis == Basis::Moodle => {
-            return format!("moodle {} {}", who.ids[0], who.name);
-        }
+        Some(who) if who.basis == Basis::Moodle => return format!("moodle {} {}", who.ids[0], who.name),
+        // Students may have filled in the row themselves, so each of its cells is a clue.
+        Some(who) if who.basis == Basis::Columns && who.has_id() => return format!("row {:?} {}", who.ids, who.name),
         Some(who) if who.has_id() => {
-            // 0 is an ID that students know, 1 a number from Canvas or a table, and 2 a number from Brightspace.
+            // 0 is an ID that students know, 1 a number from Canvas, and 2 a number from Brightspace.
             let kind = if who.basis == Basis::Brightspace { 2 } else { u8::from(who.has_number) };
             return format!("id {kind} {}", who.ids[0]);
         }
         Some(who) => &who.name,
-        None => &raw.name,
+        None => typed_name,
     };
-    let (name, id) = unsigned_retyped(name);
     let words: Vec<&str> = name.split_whitespace().collect();
-    format!("name {} {}", words.join(" ").to_lowercase(), plain_id(id.unwrap_or_default()))
+    format!("name {} {}", words.join(" ").to_lowercase(), plain_id(typed_id.unwrap_or_default()))
 }
 
 fn student(raw: &RawHandIn, receipts: &Receipts) -> Student {
     let typed = unsigned(&raw.name).0;
+    let account_name = raw.who.as_ref().map_or("", |who| match &*who.name {
+        "" => receipts.get(&who.ids[0]).map_or("", String::as_str),
+        name => name,
+    });
     let name = match &raw.who {
         None => &*raw.name,
         Some(who) if who.basis.is_guess() && agrees(typed, &who.name) => typed,
-        Some(who) if !who.name.is_empty() => who.name.as_str(),
-        Some(who) => match receipts.get(&who.ids[0]) {
-            Some(name) => name.as_str(),
-            None if typed.is_empty() => who.ids[0].as_str(),
-            None => typed,
-        },
+        Some(_) if !account_name.is_empty() => account_name,
+        Some(who) if typed.is_empty() => who.ids[0].as_str(),
+        Some(_) => typed,
     };
     Student {
         name: name.to_owned(),
         ids: raw.who.as_ref().map_or_else(Vec::new, |who| who.ids.clone()),
-        signed: BTreeMap::new(),
+        account_name: account_name.to_owned(),
         basis: raw.who.as_ref().map_or(raw.basis, |who| who.basis),
         has_number: raw.who.as_ref().is_some_and(|who| who.has_number),
         sources: Vec::new(),
@@ -396,13 +382,17 @@ pub(crate) fn mend_user_name(who: &mut Who, receipts: &Receipts) {
 }
 
 fn tell_namesakes_apart(students: &mut [Student]) {
-    let mut counts = BTreeMap::<String, usize>::new();
+    let id = |student: &Student| {
+        let typed = || student.sources.iter().find_map(|source| unsigned(&source.typed).1);
+        student.ids.first().map(String::as_str).or_else(typed).map(str::to_owned)
+    };
+    let mut ids = BTreeMap::<String, BTreeSet<String>>::new();
     for student in students.iter() {
-        *counts.entry(student.name.clone()).or_default() += 1;
+        ids.entry(student.name.clone()).or_default().extend(id(student));
     }
     for student in students {
-        if let Some(id) = student.ids.first().filter(|_| counts[&student.name] > 1) {
-            student.name = signed(&student.name, id);
+        if let Some(id) = id(student).filter(|_| ids[&student.name].len() > 1) {
+            student.name = signed(&student.name, &id);
         }
     }
 }

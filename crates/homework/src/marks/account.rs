@@ -3,7 +3,7 @@
 use super::Marks;
 use crate::hand_in::Pile;
 use crate::hand_in::who::Basis;
-use crate::identity::roster::By;
+use crate::identity::work::By;
 use engine::i18n::{Lang, say};
 
 impl Marks {
@@ -48,6 +48,7 @@ fn describe_method(method: Result<By, Basis>, lang: Lang) -> String {
         Ok(By::Id) => say!(lang, "an ID in the list", "名单中的标识"),
         Ok(By::Name) => say!(lang, "a name that the list has once", "名单中唯一的姓名"),
         Ok(By::Group) => say!(lang, "a group in the list", "名单中的小组"),
+        Ok(By::Answer) => say!(lang, "your answer", "你的回答"),
         Err(Basis::Moodle) => files("Moodle"),
         Err(Basis::Canvas) => files("Canvas"),
         Err(Basis::Blackboard) => files("Blackboard"),

@@ -6,22 +6,29 @@
 
 mod account;
 mod findings;
+mod open;
 mod other_course;
 mod question;
 pub(crate) mod scale;
+mod seeds;
 mod table;
+
+pub use open::{Candidate, OpenSubmission, SeedsOf, Settled};
 
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Doubt, Pile, Remedy, Student};
-use crate::identity::class::{Author, Class};
+use crate::identity::class::{Author, Class, List};
 use crate::identity::listed::Listed;
-use crate::identity::roster::By;
+use crate::identity::unlisted::Unlisted;
+use crate::identity::work::{By, Rows};
 use crate::quiz::is_quiz;
 use crate::replay::check::Checked;
 use crate::replay::grade::Grade;
-use crate::seat::{plain_id, signed, unsigned};
+use crate::seat::{signed, unsigned};
 use engine::i18n::{Lang, say};
+use open::Asking;
 use other_course::Misfit;
+use seeds::{Seats, Seeds};
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -41,8 +48,7 @@ pub struct Rules {
     pub counts_sites: bool,
     /// Whether a run earns points if it may have come with the question; `None` until the teacher has decided.
     pub counts_shared: Option<bool>,
-    /// The IDs that the teacher has said to be one student's, whatever names stand beside them. An entry
-    /// `A=B`, as a doubt gives it, says that the unmatched hand-in A is the listed student B's.
+    /// The teacher's answers about [open submissions](OpenSubmission), as `--same-student` takes them.
     pub same_students: Vec<String>,
     /// The tasks of the course's earlier versions that count, each with the task that has replaced it.
     pub earlier_tasks: BTreeMap<String, String>,
@@ -86,6 +92,11 @@ pub struct Finding {
     pub(crate) is_program: bool,
     pub(crate) is_unchecked: bool,
     pub(crate) misfit: Option<Misfit>,
+    /// The verdict on its seed, if that was checked, and the teacher's answer if one has decided it.
+    seeds: Option<Seeds>,
+    seeds_answer: Option<String>,
+    /// Whether the student whose seeds it has handed in the same run.
+    is_owners_run: bool,
 }
 
 impl Finding {
@@ -128,9 +139,9 @@ pub struct Mark {
     pub notes: Vec<String>,
     /// Whether the student handed in nothing.
     pub is_absent: bool,
-    /// The student's row in the gradebook.
-    pub row: Option<usize>,
-    /// Whether a doubt concerns the student, so that their points and total are not to be used.
+    /// The indexes of the student's CSV records in the list of the class.
+    pub records: Vec<usize>,
+    /// Whether a doubt or an open submission concerns the student, so that their points and total are not to be used.
     pub is_withheld: bool,
     /// Whether anything of the student's could be graded.
     pub(crate) has_work: bool,
@@ -141,7 +152,7 @@ pub struct Mark {
 }
 
 impl Mark {
-    fn blank(name: &str, id: Option<&String>, row: Option<usize>, rules: &Rules) -> Self {
+    fn blank(name: &str, id: Option<&String>, records: Vec<usize>, rules: &Rules) -> Self {
         Self {
             name: name.to_owned(),
             id: id.cloned().unwrap_or_default(),
@@ -149,7 +160,7 @@ impl Mark {
             total: 0,
             notes: Vec::new(),
             is_absent: false,
-            row,
+            records,
             is_withheld: false,
             has_work: false,
             is_unsure: false,
@@ -227,6 +238,12 @@ pub struct Marks {
     pub findings: Vec<Finding>,
     /// By name. With a gradebook, also those who handed in nothing.
     pub marks: Vec<Mark>,
+    /// What the teacher has yet to answer.
+    pub open: Vec<OpenSubmission>,
+    /// While any is open, all students that it can be given to, by name.
+    pub candidates: Vec<Candidate>,
+    /// The answers that have settled something.
+    pub settled: Vec<Settled>,
     /// How many of the tasks a package has: all but the programs.
     package_tasks: usize,
     /// Whether all hand-ins came from a package.
@@ -238,7 +255,6 @@ pub struct Marks {
     doubts: Vec<Doubt>,
     /// The indexes of the doubts in `Pile::doubts` that the roster has not settled.
     unsettled: BTreeSet<usize>,
-    same_students: BTreeSet<String>,
 }
 
 impl Marks {
@@ -250,61 +266,78 @@ impl Marks {
         list: Option<&[Listed]>,
         lang: Lang,
     ) -> Self {
-        let (listed, checked) = (list.unwrap_or_default(), &*rules.with_present_tasks(checked));
-        let same_students = BTreeSet::from_iter(rules.same_students.iter().map(|id| plain_id(id)));
-        let mut solved = vec![BTreeSet::new(); students.len()];
-        checked.iter().filter(|it| it.grade.solved).for_each(|it| solved[it.student].extend(it.task.as_deref()));
-        let mut class = Class::new(students, &solved, listed, &same_students, lang);
-        class.add_retyped_ids(students, checked, rules);
-        let has_matched_clearly = class.doubts.is_empty();
-        class.doubt_shared_ids(checked, rules);
-        let mut findings = class.findings(checked, rules);
+        let checked = &*rules.with_present_tasks(checked);
+        let unlisted = Unlisted::new(if list.is_some() { &[] } else { students });
+        let class = Class::new(students, list.map_or(List::Made(&unlisted), List::Given), &rules.same_students, lang);
+        let seats = rules.key.as_ref().map(|key| Seats::new(&class, checked, key, rules.accepts_any_seed));
+        let mut findings = class.findings(checked, rules, seats.as_ref());
         let (of_question, unclear_runs) = question::discount(&class, checked, rules, &mut findings);
         let mut all = Self {
             tasks: rules.tasks.clone(),
             findings,
             of_question,
-            same_students,
             package_tasks: rules.tasks.iter().filter(|task| task.split('/').next() != Some(workshop::ID)).count(),
             is_of_package: !checked.is_empty()
                 && checked.iter().all(|it| students[it.student].sources[it.source].is_of_package),
+            doubts: class.doubts.clone(),
+            unsettled: class.unsettled.clone(),
             ..Self::default()
         };
-        all.marks = all.each_mark(&class, listed, (checked, rules), lang);
-        for author in &class.authors {
-            *all.ways.entry(author.by.ok_or(author.student.basis)).or_default() += 1;
+        let (marks, authors) = all.points(&class, checked, rules);
+        let asking = Asking {
+            class: &class,
+            seats: seats.as_ref(),
+            checked,
+            findings: &all.findings,
+            tasks: &rules.tasks,
+            marks: &marks,
+        };
+        let ((open, withheld), settled) = (asking.open(), asking.settled());
+        if !open.is_empty() {
+            let students = class.roster.listed.iter().enumerate().filter(|(_, it)| !it.may_be_remark);
+            all.candidates = students.map(|(row, _)| asking.candidate(&Rows::from([row]))).collect();
+            all.candidates.sort_by_cached_key(|it| it.name.to_lowercase());
         }
-        let is_wrong_roster =
-            list.is_some() && !checked.is_empty() && has_matched_clearly && all.ways.keys().all(Result::is_err);
-        (all.doubts, all.unsettled) = (class.doubts, class.unsettled);
-        all.doubts.extend(class.near_misses);
-        all.doubts.extend(is_wrong_roster.then(|| nobody_matches(students, lang)));
+        (all.open, all.settled) = (open, settled);
+        all.marks = with_notes(marks, &authors, &class, &withheld);
+        for author in class.authors.iter().filter(|it| !it.is_open) {
+            let way = author.by.filter(|by| class.has_list || *by == By::Answer).ok_or(author.student.basis);
+            *all.ways.entry(way).or_default() += 1;
+        }
+        if all.open.len() > 1 && class.has_list && all.ways.keys().all(Result::is_err) {
+            all.doubts.push(nobody_matches(students, lang).local());
+        }
+        if let Some(words) = all.other_seeds_words(lang).filter(|_| !all.open.is_empty()) {
+            all.doubts.push(Doubt::new(&words, Remedy::OtherFile).local());
+        }
         all.doubts.extend(unclear_runs);
         all
     }
 
-    fn each_mark(
+    /// The points of each row of the list, and then of those who are not in this class; each with its authors.
+    fn points<'a>(
         &self,
-        class: &Class<'_>,
-        listed: &[Listed],
-        (checked, rules): (&[Checked], &Rules),
-        lang: Lang,
-    ) -> Vec<Mark> {
-        // The roster's rows come first, and then those who are not in it.
-        let mut marks: Vec<Mark> =
-            listed.iter().zip(0..).map(|(it, row)| Mark::blank(&it.name, it.id(), Some(row), rules)).collect();
+        class: &'a Class<'a>,
+        checked: &[Checked],
+        rules: &Rules,
+    ) -> (Vec<Mark>, Vec<Vec<&'a Author<'a>>>) {
+        let listed = class.roster.listed;
+        let blank = |it: &Listed| {
+            let records = [it.record].into_iter().chain(it.repeats.iter().copied());
+            Mark::blank(&it.name, it.id(), records.filter(|_| class.has_list).collect(), rules)
+        };
+        let mut marks = Vec::from_iter(listed.iter().map(blank));
         let mut marks_by_author: Vec<Vec<usize>> = Vec::new();
         let mut authors: Vec<Vec<&Author<'_>>> = vec![Vec::new(); marks.len()];
         for author in &class.authors {
-            let student = author.student;
-
             let mut own = Vec::from_iter(author.rows.iter().copied());
-            if own.is_empty() {
+            if own.is_empty() && !author.is_open {
                 own.push(marks.len());
+                let typed_id = unsigned(&author.sources[0].typed).1.map(str::to_owned);
                 marks.push(Mark::blank(
-                    &student.name,
-                    student.ids.first().or(student.signed.keys().chain(author.signed.keys()).next()),
-                    None,
+                    author.name,
+                    author.student.ids.first().or(typed_id.as_ref()),
+                    Vec::new(),
                     rules,
                 ));
                 authors.push(Vec::new());
@@ -317,29 +350,10 @@ impl Marks {
                 .iter()
                 .for_each(|index| self.keep_if_best(&mut marks[*index], checked, at));
         }
-        for (mark, authors) in marks.iter_mut().zip(&authors) {
-            mark.sum_up(authors, mark.row.map(|row| &listed[row]), (checked, self), lang);
-            mark.is_withheld = authors.iter().any(|it| it.is_doubtful)
-                || mark.row.is_some_and(|row| class.doubtful_rows.contains(&row));
-            mark.is_absent = authors.is_empty() && !mark.is_withheld;
-            if mark.is_withheld {
-                mark.notes =
-                    vec![say!(lang, "no marks yet: it is unclear whose some work is", "暂无成绩：有作业不清楚属于谁")];
-            } else if mark.is_absent {
-                let path = mark.row.and_then(|row| class.named_paths.get(&row)).copied();
-                mark.note_absence(path, lang);
-            }
-            mark.notes.extend(
-                (!listed.is_empty() && mark.row.is_none() && !mark.is_withheld)
-                    .then(|| say!(lang, "not found in the gradebook", "在成绩册中找不到")),
-            );
-            if let Some(author) = authors.first().filter(|_| mark.name.is_empty()) {
-                author.name.clone_into(&mut mark.name);
-            }
+        for (row, (mark, authors)) in marks.iter_mut().zip(&authors).enumerate() {
+            mark.sum_up(authors, listed.get(row), (checked, self), class.lang);
         }
-        marks.retain(|mark| !(mark.is_absent && mark.row.is_some_and(|row| listed[row].may_be_remark)));
-        marks.sort_by_cached_key(|mark| (mark.name.to_lowercase(), mark.id.clone()));
-        marks
+        (marks, authors)
     }
 
     /// Whether a run is also handed in for a task that was set. The results of one run stand side by side.
@@ -370,22 +384,16 @@ impl Marks {
         }
     }
 
-    /// What is unclear about whose the work in this pile is. While there is anything, the marks are not to be used.
+    /// What is unclear about this pile, besides the [open submissions](Self::open).
     pub fn doubts(&self, pile: &Pile) -> Vec<Doubt> {
-        let is_open = |doubt: &&Doubt| doubt.shared_id.as_ref().is_none_or(|id| !self.same_students.contains(id));
-        self.unsettled
-            .iter()
-            .filter_map(|at| pile.doubts.get(*at))
-            .filter(is_open)
-            .chain(&self.doubts)
-            .cloned()
-            .collect()
+        self.unsettled.iter().filter_map(|at| pile.doubts.get(*at)).chain(&self.doubts).cloned().collect()
     }
 
-    /// Whether there are marks to use in spite of these doubts: those of the students whom none concerns.
+    /// Whether there are marks to use in spite of these doubts and the open submissions: those of the students whom none
+    /// concerns.
     pub fn are_usable(&self, doubts: &[Doubt]) -> bool {
         let has_marks = self.marks.iter().any(|mark| mark.has_work && !mark.is_withheld);
-        doubts.iter().all(|doubt| doubt.is_local && has_marks)
+        doubts.iter().all(|doubt| doubt.is_local) && (has_marks || doubts.is_empty() && self.open.is_empty())
     }
 
     /// How many tasks the full mark takes. A package has no programs.
@@ -403,7 +411,7 @@ impl Marks {
         };
         let absent = names(|mark| mark.is_absent && !mark.is_unsure)
             .map(|names| say!(lang, "Handed in nothing: {names}", "没有提交：{names}"));
-        let unmatched = names(|mark| mark.row.is_none() && !mark.is_withheld)
+        let unmatched = names(|mark| mark.records.is_empty() && !mark.is_withheld)
             .map(|names| say!(lang, "Not found in the list of the class: {names}", "在全班名单中找不到：{names}"));
         absent.into_iter().chain(unmatched).collect()
     }
@@ -416,7 +424,7 @@ impl Marks {
         match !mark.id.is_empty()
             && unsigned(&mark.name).1.is_none()
             && (mark.name.is_empty()
-                || namesakes.any(|other| other.id != mark.id && other.row.is_some() == mark.row.is_some()))
+                || namesakes.any(|other| other.id != mark.id && other.records.is_empty() == mark.records.is_empty()))
         {
             true => signed(&mark.name, &mark.id),
             false => mark.name.clone(),
@@ -443,6 +451,36 @@ impl Marks {
         let both = runs.into_iter().chain(programs);
         both.reduce(|runs, programs| runs + lang.pick(" ", "") + &programs)
     }
+}
+
+/// The marks by name, with the notes on those who are withheld, absent or not in the list.
+fn with_notes(marks: Vec<Mark>, authors: &[Vec<&Author<'_>>], class: &Class<'_>, withheld: &Rows) -> Vec<Mark> {
+    let (lang, mut kept) = (class.lang, Vec::new());
+    for (row, (mut mark, authors)) in marks.into_iter().zip(authors).enumerate() {
+        let listed = class.roster.listed.get(row);
+        let mut sources = authors.iter().flat_map(|author| &author.sources);
+        mark.is_withheld = withheld.contains(&row) || sources.any(|source| class.is_doubtful(source));
+        mark.is_absent = authors.is_empty() && !mark.is_withheld;
+        if mark.is_withheld {
+            mark.notes =
+                vec![say!(lang, "no marks yet: it is unclear whose some work is", "暂无成绩：有作业不清楚属于谁")];
+            mark.is_unsure = false;
+        } else if mark.is_absent {
+            mark.note_absence(class.named_paths.get(&row).copied(), lang);
+        } else if class.has_list && listed.is_none() {
+            mark.notes.push(say!(lang, "not found in the gradebook", "在成绩册中找不到"));
+        }
+        if let Some(author) = authors.first().filter(|_| mark.name.is_empty()) {
+            author.name.clone_into(&mut mark.name);
+        }
+        let is_no_student =
+            authors.is_empty() && listed.is_some_and(|it| it.may_be_remark) || mark.is_absent && !class.has_list;
+        if !is_no_student {
+            kept.push(mark);
+        }
+    }
+    kept.sort_by_cached_key(|mark| (mark.name.to_lowercase(), mark.id.clone()));
+    kept
 }
 
 fn nobody_matches(students: &[Student], lang: Lang) -> Doubt {

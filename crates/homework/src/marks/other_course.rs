@@ -71,12 +71,17 @@ impl Marks {
                 "有 {count} 名学生没有得分，但提交了这门课程没有布置的任务：{tasks}。如果这些作业属于另一门课程，请用那门课程批改。"
             ));
         }
+        // While the teacher is asked about such runs, a doubt says this.
+        self.other_seeds_words(lang).filter(|_| self.open.is_empty()).map(|words| say!(lang, "{words}.", "{words}。"))
+    }
+
+    pub(super) fn other_seeds_words(&self, lang: Lang) -> Option<String> {
         let has_other_seeds = self.findings.iter().any(|finding| finding.misfit == Some(Misfit::Seed));
         (has_other_seeds && self.nobody_has_points()).then(|| {
             say!(
                 lang,
-                "Nobody has a point, and runs have other seeds than this course gives. If your students got another course, or another version of this one, grade with that.",
-                "没有人得分，而且有些运行的种子不是这门课程给出的。如果学生拿到的是另一门课程或另一个版本，请用学生拿到的那个批改。"
+                "Nobody has a point, and runs have other seeds than this course gives. If your students got another course, or another version of this one, grade with that",
+                "没有人得分，而且有些运行的种子不是这门课程给出的。如果学生拿到的是另一门课程或另一个版本，请用学生拿到的那个批改"
             )
         })
     }

@@ -41,11 +41,7 @@ fn a_class_gets_its_known_marks_or_a_refusal_in_every_format() {
             let bytes = write(&mut class);
             let pile = read(file, &bytes).unwrap();
             let marks = marks(&pile, &roster);
-            // A folder that holds all files may be the teacher's, so its nameless files are listed as not found.
-            let folders: BTreeSet<_> = pile.files.iter().filter_map(|it| it.split('/').nth(1)).collect();
-            let is_unplaced =
-                folders.len() == 1 && marks.marks.iter().any(|it| it.row.is_none() && pile.files.contains(&it.name));
-            if is_unplaced || !marks.doubts(&pile).is_empty() {
+            if !marks.open.is_empty() || !marks.doubts(&pile).is_empty() {
                 continue;
             }
             let points = marks.marks.iter().flat_map(|mark| {

@@ -91,7 +91,7 @@ fn a_damaged_gradebook_is_filled_or_refused() {
         assert_eq!(book.filled_file(column, &Marks::default(), &scale), bytes, "seed {seed}");
         let marks = marks(&pile, &book);
         let filled = book.filled(column, &marks, &scale);
-        let graded = marks.marks.iter().filter(|it| it.row.is_some());
+        let graded = marks.marks.iter().filter(|it| !it.records.is_empty());
         let cautions = book.cautions(column, &marks, &scale, Lang::En).concat();
         for grade in graded.filter_map(|it| scale.grade(it, &marks)) {
             assert!(filled.contains(&grade) || cautions.contains(&grade), "seed {seed}");

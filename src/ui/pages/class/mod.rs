@@ -6,6 +6,7 @@ mod files;
 mod filling;
 mod given;
 mod grading;
+mod open;
 mod other_courses;
 mod package;
 mod programs;

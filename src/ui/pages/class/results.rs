@@ -1,13 +1,15 @@
 //! The marks of a class: where it got stuck, a row for each student, and the files to take away.
 //!
 //! - A *finding* is the verdict on one hand-in. It `counts` if it earns the task's point.
-//! - A *doubt* is a problem such as work that matches no student. The marks that it may change are not shown.
+//! - A *doubt* is a problem such as unclear columns, and an *open submission* is work that matches no single student.
+//!   The marks that they may change are not shown.
 //! - A *gradebook* is a learning platform's export, into which the marks are filled. A *roster* only lists the class.
 //!   Both are read as a [`Gradebook`].
 //! - A *shared run* is a link that may come from the teacher's question, and not from a student's answer.
 
 use super::files::{self, chooser};
 use super::filling::Filling;
+use super::open::OpenSubmissions;
 use super::other_courses::FittingCourse;
 use super::settling::{Settling, select};
 use super::tables::{HandIns, MarkedClass, MarksTable, task_title};
@@ -22,8 +24,6 @@ use crate::i18n::{Lang, fill, say};
 use crate::strings::LabStrings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::download::save;
-use crate::ui::browser::focus::focus_on;
-use gloo_timers::callback::Timeout;
 use std::ops::Range;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -72,7 +72,7 @@ struct Choices {
     counts_sites: UseStateHandle<bool>,
     /// Whether runs that may have been part of the question earn points. `None` until the teacher decides.
     counts_shared: UseStateHandle<Option<bool>>,
-    /// The IDs for which the teacher has pressed *Same student*.
+    /// The answers about open submissions.
     same_students: UseStateHandle<Vec<String>>,
     book: UseStateHandle<ClassListFile>,
     roster: UseStateHandle<ClassListFile>,
@@ -125,6 +125,10 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
     // The question stays after it is answered, so that the answer can be changed.
     let asks_shared = counts_shared.is_some() || doubts.iter().any(|doubt| doubt.remedy == Remedy::SharedRuns);
     let has_sites = marks.findings.iter().any(|it| it.copied == Some(Copied::Site));
+    let on_answers = {
+        let answers = same_students.setter();
+        Callback::from(move |all| answers.set(all))
+    };
     let unfilled = has_list.then(|| marks.unfilled(lang)).into_iter().flatten();
     html! {
         <>
@@ -138,10 +142,10 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
                 ) }</p>
             }
             { fitting.map(|course| course.view(&props.on_course, lang)) }
-            if !doubts.is_empty() {
-                <Settling {doubts} {has_marks} on_same_student={toggle(same_students)} on_columns={&props.on_columns} {lang} />
+            if !doubts.is_empty() || !marks.open.is_empty() {
+                <Settling {doubts} {has_marks} open={marks.open.len()} on_columns={&props.on_columns} {lang} />
             }
-            { joined_students(same_students, lang) }
+            <OpenSubmissions shown={marked.clone()} answers={(**same_students).clone()} {on_answers} />
             if has_marks {
                 { marks.copies(lang).map(|words| copies(words, has_sites.then_some(counts_sites), lang)) }
                 { task_bars(marked, lang) }
@@ -166,38 +170,6 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
             </details>
         </>
     }
-}
-
-/// Adds an ID to the list, or takes it out again. The pressed button goes, so the focus moves to the one that replaces it.
-fn toggle(ids: &UseStateHandle<Vec<String>>) -> Callback<String> {
-    let ids = ids.clone();
-    Callback::from(move |id: String| {
-        let others = ids.iter().filter(|it| **it != id).cloned();
-        ids.set(others.chain((!ids.contains(&id)).then(|| id.clone())).collect());
-        Timeout::new(0, || focus_on("[data-role=same-student], [data-role=two-students]")).forget();
-    })
-}
-
-/// The IDs that count as one student each, with a way back.
-fn joined_students(ids: &UseStateHandle<Vec<String>>, lang: Lang) -> Html {
-    let row = |id: &String| {
-        let words = match id.split_once('=') {
-            Some((given, listed)) => {
-                say!(lang, "The work of {given} counts for {listed}.", "{given} 的作业已计入 {listed} 名下。")
-            }
-            None => {
-                say!(lang, "All who give the ID {id} count as one student.", "填写学号 {id} 的人都算作同一名学生。")
-            }
-        };
-        let id = id.clone();
-        html! {
-            <p class="beside__row">
-                { words }
-                <button type="button" class="btn btn--quiet" data-role="two-students" onclick={toggle(ids).reform(move |_| id.clone())}>{ lang.pick("Undo", "撤销") }</button>
-            </p>
-        }
-    };
-    html! { <>{ for ids.iter().map(row) }</> }
 }
 
 fn save_on_click(

@@ -1,5 +1,5 @@
-//! Shown while some work cannot be matched to a student: above the other marks, or instead of all. It lists each problem (a `Doubt`) with
-//! its remedy, and lets the teacher say which columns hold names and IDs.
+//! Shown while something is unclear: above the other marks, or instead of all. It lists each problem (a `Doubt`) with its
+//! remedy, and lets the teacher say which columns hold names and IDs.
 
 use crate::homework::intake::{Columns, Doubt, Remedy};
 use crate::i18n::{Lang, say};
@@ -14,8 +14,8 @@ pub struct Props {
     pub doubts: Vec<Doubt>,
     /// Whether the students whom no doubt concerns have their marks.
     pub has_marks: bool,
-    /// Takes the `shared_id` of a doubt that is about one student.
-    pub on_same_student: Callback<String>,
+    /// How many submissions are open besides.
+    pub open: usize,
     /// Reads the files again, with these columns.
     pub on_columns: Callback<Columns>,
     pub lang: Lang,
@@ -23,22 +23,9 @@ pub struct Props {
 
 #[component]
 pub fn Settling(props: &Props) -> Html {
-    let (lang, count) = (props.lang, props.doubts.len());
+    let (lang, count) = (props.lang, props.doubts.len() + props.open);
     let notice = |doubt: &Doubt| {
         let words = &doubt.words;
-        if let Some(id) = doubt.shared_id.clone() {
-            let advice = match doubt.remedy {
-                Remedy::Roster => lang.pick("add the missing one to the list", "请把缺少的学生加入名单"),
-                _ => lang.pick("put the right ID into the file", "请把正确的学号写进文件"),
-            };
-            return html! {
-                <div class="notice notice--bad marks__other">
-                    <p>{ say!(lang, "{words}. If they are two students, {advice}.", "{words}。如果是两名学生，{advice}。") }</p>
-                    <button type="button" class="btn" data-role="same-student" aria-label={say!(lang, "Same student: {id}", "是同一名学生：{id}")}
-                        onclick={props.on_same_student.reform(move |_| id.clone())}>{ lang.pick("Same student", "是同一名学生") }</button>
-                </div>
-            };
-        }
         let words = match doubt.remedy {
             Remedy::Columns(_) => {
                 say!(lang, "{words}. Choose them below, or choose a roster.", "{words}。请在下面选择，或选择一份名单。")

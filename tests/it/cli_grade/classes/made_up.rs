@@ -256,16 +256,23 @@ impl Class {
     fn copy(&mut self, dice: &mut Dice) {
         for at in 0..self.people.len() {
             let friend = dice.below(self.people.len());
-            let is_possible =
-                self.people[at].lines.is_none() && self.people[at].is_listed && !self.people[friend].has_copied;
-            let Some(mut lines) = self.people[friend].lines.clone().filter(|_| is_possible && dice.one_in(2)) else {
+            let is_possible = self.people[at].lines.is_none() && self.people[at].is_listed;
+            let Some(mut lines) =
+                self.people[friend].lines.clone().filter(|it| it.maker == friend && is_possible && dice.one_in(2))
+            else {
                 continue;
             };
+            // If the friend typed the ID of the copier or a namesake, the copy is exactly what that one's own work would be.
+            let owner = self.people.iter().position(|it| it.id == lines.seeds_id).filter(|owner| *owner != friend);
+            if owner.is_some_and(|owner| self.people[owner].name() == self.people[at].name()) {
+                continue;
+            }
             let is_namesake = self.people[at].name() == self.people[friend].name();
+            let needs_id = is_namesake || self.list == List::None && lines.id.is_none() && self.has_namesake(at);
             let (is_only_friends, person) = (dice.one_in(2) && !is_namesake, &mut self.people[at]);
             if !is_only_friends {
                 lines.name.clone_from(&person.typed_name);
-                if is_namesake || dice.one_in(2) {
+                if needs_id || dice.one_in(2) {
                     lines.id.clone_from(&person.typed_id);
                 }
             }

@@ -1,4 +1,5 @@
-//! Made-up classes whose true marks are known: every mark must be right or withheld.
+//! Made-up classes whose true marks are known: every mark is right or withheld, careful students raise no question, and
+//! the teacher's answers leave every mark right.
 
 mod download;
 mod made_up;
@@ -8,7 +9,7 @@ use made_up::{Class, List, Person, TASKS};
 use netsplit::homework::check::{Checked, Checker};
 use netsplit::homework::gradebook::Gradebook;
 use netsplit::homework::intake::{Intake, Pile, TaskName};
-use netsplit::homework::marks::{Mark, Marks};
+use netsplit::homework::marks::{Candidate, Mark, Marks, OpenSubmission};
 use netsplit::homework::syllabus::Syllabus;
 use netsplit::i18n::Lang;
 use netsplit::lessons;
@@ -50,6 +51,14 @@ impl Graded {
         Marks::of(&self.pile.students, &self.checked, &rules, self.list.as_ref(), Lang::En)
     }
 
+    /// The class and its files, for a test that fails.
+    fn describe(&self) -> String {
+        let Class { channel, list, has_own_seeds, people, .. } = &self.class;
+        let person = |it: &Person| format!("{} {} {:?} {:?}: {:?}", it.id, it.name(), it.group, it.points, it.lines);
+        let people = Vec::from_iter(people.iter().map(person)).join("\n");
+        format!("seed {}: {channel:?}, {list:?}, own seeds: {has_own_seeds}\n{people}", self.seed)
+    }
+
     /// The ID by which the list knows a person.
     fn listed_id(&self, person: &Person) -> String {
         if self.class.list == List::Platforms { person.number.to_string() } else { person.id.clone() }
@@ -61,14 +70,21 @@ impl Graded {
         if self.list.is_none() {
             return mark.hand_ins.iter().flatten().map(|at| &people[people[self.senders[*at]].author]).collect();
         }
-        let is_listed = !mark.notes.iter().any(|note| note.contains("not found"));
+        let is_listed = !mark.records.is_empty();
         people.iter().filter(|it| is_listed && it.is_listed && self.listed_id(it) == mark.id).collect()
     }
 
     /// Checks each mark that is not withheld, and that nobody who has earned a point lacks a mark in silence.
     fn assert_right_or_withheld(&self, marks: &Marks) {
         let doubts = marks.doubts(&self.pile);
-        let describe = || format!("seed {}: {:#?}\n{:#?}", self.seed, self.class, marks.marks);
+        let describe = || {
+            format!(
+                "{}
+{}",
+                self.describe(),
+                marks.csv(None)
+            )
+        };
         let mut marked = Vec::new();
         for mark in marks.marks.iter().filter(|mark| !mark.is_withheld && marks.are_usable(&doubts)) {
             let points: [bool; TASKS] =
@@ -78,19 +94,66 @@ impl Graded {
                 marked.push(&person.id);
             }
         }
-        if doubts.is_empty() {
+        if doubts.is_empty() && marks.open.is_empty() {
             let is_due = |it: &&Person| if self.list.is_some() { it.is_listed } else { it.points.contains(&true) };
             let missing = self.class.people.iter().filter(is_due).find(|it| !marked.contains(&&it.id));
             assert!(missing.is_none(), "no mark for {missing:?}, {}", describe());
         }
     }
+
+    /// What a teacher who knows everything says of an open submission.
+    fn answer(&self, open: &OpenSubmission) -> String {
+        let people = &self.class.people;
+        let person = &people[people[self.senders[open.hand_ins[0]]].author];
+        if self.list.is_some() && !person.is_listed {
+            return open.as_nobodys();
+        }
+        let student = if self.list.is_some() {
+            let members =
+                people.iter().filter(|it| it.id == person.id || it.group.is_some() && it.group == person.group);
+            Candidate { label: Vec::from_iter(members.map(|it| self.listed_id(it))).join("+"), name: String::new() }
+        } else {
+            // The rows are then made from the submissions, so the right one is this submission's own. Teams gives
+            // namesakes one folder, so a copier may have none.
+            let own_name = &self.pile.students[self.checked[open.hand_ins[0]].student].name;
+            match open.suggestions.iter().find(|it| it.name.starts_with(own_name)) {
+                Some(own) => own.clone(),
+                None => return open.as_nobodys(),
+            }
+        };
+        if person.has_copied { open.as_copied_by(&student) } else { open.as_work_of(&student) }
+    }
 }
 
 #[test]
-#[should_panic(expected = "a wrong mark")]
-fn the_present_rules_give_a_wrong_mark_after_a_slip() {
+fn every_mark_is_right_or_withheld_and_right_once_the_teacher_has_answered() {
+    // Whose it is, and then whose seeds it has.
+    const ROUNDS_MAX: usize = 3;
+    let (classes, mut asked) = (testkit::seeds::runs(CLASSES), 0);
+    for seed in 0..classes {
+        let (graded, mut answers) = (Graded::new(seed, false), Vec::new());
+        for round in 0.. {
+            let marks = graded.marks(&answers);
+            graded.assert_right_or_withheld(&marks);
+            if marks.open.is_empty() {
+                assert_eq!(marks.doubts(&graded.pile), [], "{}", graded.describe());
+                break;
+            }
+            assert!(round < ROUNDS_MAX, "{answers:?} leave {:?}, {}", marks.open, graded.describe());
+            answers.extend(marks.open.iter().map(|open| graded.answer(open)));
+        }
+        asked += u64::from(!answers.is_empty());
+    }
+    assert!((classes / 4..classes * 9 / 10).contains(&asked), "{asked} of {classes} classes raised a question");
+}
+
+#[test]
+fn a_class_of_careful_students_needs_no_question() {
     for seed in 0..testkit::seeds::runs(CLASSES) {
-        let graded = Graded::new(seed, false);
-        graded.assert_right_or_withheld(&graded.marks(&[]));
+        let graded = Graded::new(seed, true);
+        let marks = graded.marks(&[]);
+        assert_eq!(marks.doubts(&graded.pile), [], "{}", graded.describe());
+        assert_eq!(marks.open, [], "{}", graded.describe());
+        graded.assert_right_or_withheld(&marks);
     }
 }
