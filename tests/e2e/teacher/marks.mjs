@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { findings } from '../site/access.mjs';
-import { grader, saved, written } from '../support/classroom.mjs';
+import { grader, saved, toView, written } from '../support/classroom.mjs';
 import { printed } from '../support/cli.mjs';
 
 const caseOf = (name) => fileURLToPath(new URL(`../../it/cli_grade/cases/${name}`, import.meta.url));
@@ -72,10 +72,12 @@ export default {
     const [one, other] = (await readFile(caseOf('public/7e/l.csv'), 'utf8')).match(/https\S+/g);
     const page = await grader(visits, ONE_TASK);
     const names = ['Lea Okafor (412394)', 'Kit (500001)', 'Bill (500002)', 'Pat Guest', 'Pepe'];
-    const lines = names.map((name) => `${name},raft/two-terms,${one}\n`).join('') + `José García,raft/two-terms,${other}\n`;
+    const lines = names.map((name) => `${name},raft/two-terms,${one}\n`).join('');
     const roster = 'Name,Student ID\nJose Garcia,598000\nLea Okafor,412349\nWingyan Lau,500001\nWilliam Hart,500002\nXavier Roe,700000\n';
     const totals = async () => (await page.locator('.marks__total').allTextContents()).join();
     const card = (name) => page.locator('[data-role=open-submission]', { hasText: `“${name}` });
+    // Pasted lines count although files are chosen next.
+    await page.fill('[data-role=grading] textarea', `José García,raft/two-terms,${other}`);
     await grade(page, await written('lines.txt', lines));
     await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', roster));
     await page.getByRole('heading', { name: 'Whose work is this? (5)' }).waitFor();
@@ -91,9 +93,14 @@ export default {
     await page.locator('[data-role=open]').waitFor({ state: 'detached' });
     assert.equal(await totals(), '1,1,1,1,1,1');
 
+    for (const view of ['courses', 'grade']) await toView(page, view);
+    await page.getByText('Do without class.csv').waitFor();
+    assert.equal(await totals(), '1,1,1,1,1,1');
     await page.getByText('Your answers: 5').click();
     await page.getByRole('button', { name: 'Undo: Lea Okafor' }).click();
     await card('Lea').waitFor();
+    await grade(page, await written('lines.txt', lines));
+    assert.equal(await page.locator('[data-role=drop-list], [data-role=answers]').count(), 0, 'clearing forgets the choices');
   },
 
   async 'the teacher settles what is not clear: whose a shared run is, and the columns, from a list or by a roster'(visits) {

@@ -1,6 +1,7 @@
 //! The files and the pasted text to grade. New files are added to the earlier ones, since late work arrives separately.
 
 use super::files::{bytes, path};
+use crate::homework::intake::Columns;
 use crate::i18n::{Lang, say};
 use crate::strings::LabStrings;
 use web_sys::File;
@@ -13,8 +14,10 @@ const ROWS_SHOWN: usize = 6;
 pub struct GradingInput {
     /// In the order in which they were chosen.
     pub files: Vec<File>,
-    /// What the text field held when *Grade* was last pressed.
+    /// What the text field held when grading last began.
     pub pasted: Option<String>,
+    /// The columns that the teacher has chosen for names and IDs.
+    pub columns: Columns,
 }
 
 #[derive(Clone, Copy)]
@@ -46,11 +49,12 @@ impl GradingInput {
             kept.extend(stays.then_some(older));
         }
         self.files = [kept, chosen].concat();
-        self.pasted.take_if(|text| text.trim().is_empty());
         self
     }
 
     pub fn without(mut self, removal: Removal) -> Self {
+        // The table that had them may be the one that goes.
+        self.columns = Columns::default();
         match removal {
             Removal::File(index) => _ = self.files.remove(index),
             Removal::Pasted => self.pasted = None,

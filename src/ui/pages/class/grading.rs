@@ -6,7 +6,7 @@
 
 use super::files::{self, chooser, listed};
 use super::given::{GradingInput, Removal};
-use super::results::{Graded, Results};
+use super::results::{Graded, Results, forget_choices};
 use super::work::{self, Host, News};
 use crate::homework::check::Checked;
 use crate::homework::intake::{Columns, Pile};
@@ -35,6 +35,8 @@ const RUNS_MAX: u64 = 100_000;
 thread_local! {
     /// The last files and their results, for a teacher who looks at another page and comes back.
     static LAST: RefCell<Option<(GradingInput, Rc<Graded>)>> = const { RefCell::new(None) };
+    /// What the text field holds, which may not be graded yet.
+    static TYPED: RefCell<String> = const { RefCell::new(String::new()) };
     /// Set while there are files, which a reload would clear. The browser then asks first.
     static LEAVING: Cell<Option<EventListener>> = const { Cell::new(None) };
 }
@@ -77,9 +79,6 @@ pub struct Grading {
     seed_fields: [NodeRef; 2],
     seeds: Range<u64>,
     given: GradingInput,
-    /// How often the input was emptied. It is the key of `Results`, so emptying resets the roster and the other
-    /// choices.
-    clearings: u32,
     /// The number of the current round. Grading in the page stops when it changes.
     round: Rc<Cell<u32>>,
     /// The encoded job, kept in case the worker fails.
@@ -105,6 +104,9 @@ impl Component for Grading {
 
     fn create(_: &Context<Self>) -> Self {
         let (given, graded) = LAST.with_borrow(Clone::clone).unzip();
+        if graded.is_none() {
+            forget_choices();
+        }
         Self { given: given.unwrap_or_default(), graded, ..Self::default() }
     }
 
@@ -120,13 +122,17 @@ impl Component for Grading {
                 let added = self.given.clone().with_files(files);
                 ctx.link().send_future(async move { Msg::Added(added.await) });
             }
-            Msg::Added(given) => self.begin_round(ctx, given, Columns::default()),
-            Msg::Columns(columns) => self.begin_round(ctx, self.given.clone(), columns),
+            Msg::Added(given) => self.begin_round(ctx, self.with_text(given)),
+            Msg::Columns(columns) => {
+                self.begin_round(ctx, self.with_text(GradingInput { columns, ..self.given.clone() }))
+            }
             Msg::Pasted => {
-                let text = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
+                let mut given = self.with_text(self.given.clone());
                 // With nothing else to grade, an empty text gets the note that nothing is handed in.
-                let pasted = text.filter(|text| !text.trim().is_empty() || self.given.files.is_empty());
-                self.begin_round(ctx, GradingInput { pasted, ..self.given.clone() }, Columns::default());
+                if given.is_empty() {
+                    given.pasted = Some(String::new());
+                }
+                self.begin_round(ctx, given);
             }
             Msg::Remove(removal) => self.remove(ctx, removal),
             Msg::OrderReady(round, order, unread) if round == self.round.get() => {
@@ -167,7 +173,8 @@ impl Component for Grading {
                 <h2 id="grade-title">{ lab.grade_hand_ins }</h2>
                 <p>{ lab.grade_intro }</p>
                 <textarea ref={&self.pasted} rows="3" aria-label={lab.grade_lines} spellcheck="false"
-                    placeholder="name,task,link" />
+                    placeholder="name,task,link"
+                    oninput={|event: InputEvent| TYPED.set(event.target_unchecked_into::<HtmlTextAreaElement>().value())} />
                 <div hidden={!may_have_programs}>{ self.seeds_choice(*lang) }</div>
                 <div class="beside__row">
                     <button type="button" class="btn btn--primary" onclick={link.callback(|_| Msg::Pasted)}>
@@ -180,10 +187,8 @@ impl Component for Grading {
                 <div class="beside__list">
                     { self.given.view(&link.callback(Msg::Remove), *lang) }{ self.notes(*lang) }{ self.status(*lang) }
                 </div>
-                <>
-                    <Results key={self.clearings} graded={self.graded.clone()} syllabus={syllabus.clone()}
-                        on_columns={link.callback(Msg::Columns)} {on_course} lang={*lang} />
-                </>
+                <Results graded={self.graded.clone()} syllabus={syllabus.clone()}
+                    on_columns={link.callback(Msg::Columns)} {on_course} lang={*lang} />
             </section>
         }
     }
@@ -200,24 +205,32 @@ impl Component for Grading {
 impl Grading {
     fn show_pasted(&self) {
         if let Some(field) = self.pasted.cast::<HtmlTextAreaElement>() {
-            field.set_value(self.given.pasted.as_deref().unwrap_or_default());
+            TYPED.with_borrow(|text| field.set_value(text));
         }
     }
 
+    /// The input with what the text field holds, so that no line in sight goes ungraded.
+    fn with_text(&self, given: GradingInput) -> GradingInput {
+        let text = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
+        TYPED.set(text.clone().unwrap_or_default());
+        GradingInput { pasted: text.filter(|text| !text.trim().is_empty()), ..given }
+    }
+
     fn remove(&mut self, ctx: &Context<Self>, removal: Removal) {
-        self.begin_round(ctx, self.given.clone().without(removal), Columns::default());
         if !matches!(removal, Removal::File(_)) {
+            TYPED.take();
             self.show_pasted();
         }
+        self.begin_round(ctx, self.with_text(self.given.clone().without(removal)));
         if self.given.is_empty() {
-            self.clearings += 1;
+            forget_choices();
         }
         // The button that was pressed is gone.
         focus_on("[data-role=files]");
     }
 
     /// Starts a new round, which grades `given` from the beginning.
-    fn begin_round(&mut self, ctx: &Context<Self>, given: GradingInput, columns: Columns) {
+    fn begin_round(&mut self, ctx: &Context<Self>, given: GradingInput) {
         let [Some(first), Some(runs)] = self.seed_fields.each_ref().map(number) else {
             return;
         };
@@ -249,7 +262,7 @@ impl Grading {
                     None => unread.push(format!("{path}{}{}", lab.colon, lab.grade_unread)),
                 }
             }
-            let order = files::order(read, assignments, columns, seeds, lang).await;
+            let order = files::order(read, assignments, given.columns, seeds, lang).await;
             link.send_message(Msg::OrderReady(round, order, unread));
         });
     }

@@ -24,6 +24,7 @@ use crate::i18n::{Lang, fill, say};
 use crate::strings::LabStrings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::download::save;
+use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -58,7 +59,7 @@ pub struct Props {
 }
 
 /// A gradebook or a roster that the teacher may choose.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct ClassListFile {
     /// The list in use, after its file's name.
     list: Option<Rc<(String, Gradebook)>>,
@@ -67,31 +68,44 @@ struct ClassListFile {
 }
 
 /// What the teacher has chosen beside the results.
+#[derive(Clone, Default)]
 struct Choices {
     /// Whether copies of the site's own solutions and examples earn points.
-    counts_sites: UseStateHandle<bool>,
+    counts_sites: bool,
     /// Whether runs that may have been part of the question earn points. `None` until the teacher decides.
-    counts_shared: UseStateHandle<Option<bool>>,
+    counts_shared: Option<bool>,
     /// The answers about open submissions.
-    same_students: UseStateHandle<Vec<String>>,
-    book: UseStateHandle<ClassListFile>,
-    roster: UseStateHandle<ClassListFile>,
+    answers: Vec<String>,
+    book: ClassListFile,
+    roster: ClassListFile,
+}
+
+thread_local! {
+    /// They last as long as the hand-ins, which outlast a look at another page.
+    static CHOICES: RefCell<Choices> = RefCell::default();
+}
+
+pub fn forget_choices() {
+    CHOICES.take();
+}
+
+/// A callback that changes the choices, and then draws the results again.
+fn choosing<T: 'static>(draw: &UseForceUpdateHandle, change: impl Fn(&mut Choices, T) + 'static) -> Callback<T> {
+    let draw = draw.clone();
+    Callback::from(move |value| {
+        CHOICES.with_borrow_mut(|choices| change(choices, value));
+        draw.force_update();
+    })
 }
 
 #[component]
 pub fn Results(props: &Props) -> Html {
-    let choices = Choices {
-        counts_sites: use_state(|| false),
-        counts_shared: use_state(|| None),
-        same_students: use_state(Vec::new),
-        book: use_state(ClassListFile::default),
-        roster: use_state(ClassListFile::default),
-    };
+    let (choices, draw) = (CHOICES.with_borrow(Clone::clone), use_force_update());
     let mut rules = props.syllabus.rules(chunks::entry, props.graded.as_ref().map_or(&[], |graded| &graded.checked));
-    rules.counts_sites = *choices.counts_sites;
-    rules.counts_shared = *choices.counts_shared;
-    rules.same_students.clone_from(&choices.same_students);
-    let lists = [&choices.book, &choices.roster].map(chosen_list);
+    rules.counts_sites = choices.counts_sites;
+    rules.counts_shared = choices.counts_shared;
+    rules.same_students.clone_from(&choices.answers);
+    let lists = [choices.book.list.clone(), choices.roster.list.clone()];
     let dependencies = (props.graded.clone(), rules, lists, props.syllabus.briefs.clone(), props.lang);
     let marking = use_memo(dependencies, |(graded, rules, lists, briefs, lang)| {
         let graded = graded.clone()?;
@@ -103,18 +117,19 @@ pub fn Results(props: &Props) -> Html {
         Some((Rc::new(MarkedClass { graded, marks, briefs: briefs.clone(), lang: *lang }), fitting))
     });
     Option::as_ref(&marking)
-        .map_or_else(Html::default, |(marked, fitting)| view(props, marked, fitting.as_ref(), &choices))
+        .map_or_else(Html::default, |(marked, fitting)| view(props, marked, fitting.as_ref(), &choices, &draw))
 }
 
-fn chosen_list(book: &UseStateHandle<ClassListFile>) -> Option<Rc<(String, Gradebook)>> {
-    book.list.clone()
-}
-
-fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>, choices: &Choices) -> Html {
+fn view(
+    props: &Props,
+    marked: &Rc<MarkedClass>,
+    fitting: Option<&FittingCourse>,
+    choices: &Choices,
+    draw: &UseForceUpdateHandle,
+) -> Html {
     let (lang, lab, graded) = (props.lang, LabStrings::of(props.lang), &marked.graded);
-    let Choices { counts_sites, counts_shared, same_students, book, roster } = choices;
-    let gradebook = chosen_list(book);
-    let has_list = gradebook.is_some() || chosen_list(roster).is_some();
+    let gradebook = choices.book.list.clone();
+    let has_list = gradebook.is_some() || choices.roster.list.is_some();
     let marks = &marked.marks;
     let solved = marks.findings.iter().filter(|it| it.is_solved).count();
     let total = marks.findings.len();
@@ -123,12 +138,10 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
     let doubts = marks.doubts(&graded.pile);
     let has_marks = marks.are_usable(&doubts);
     // The question stays after it is answered, so that the answer can be changed.
-    let asks_shared = counts_shared.is_some() || doubts.iter().any(|doubt| doubt.remedy == Remedy::SharedRuns);
+    let asks_shared = choices.counts_shared.is_some() || doubts.iter().any(|doubt| doubt.remedy == Remedy::SharedRuns);
     let has_sites = marks.findings.iter().any(|it| it.copied == Some(Copied::Site));
-    let on_answers = {
-        let answers = same_students.setter();
-        Callback::from(move |all| answers.set(all))
-    };
+    let on_answers = choosing(draw, |choices, answers| choices.answers = answers);
+    let counts_sites = (choices.counts_sites, choosing(draw, |choices, counts| choices.counts_sites = counts));
     let unfilled = has_list.then(|| marks.unfilled(lang)).into_iter().flatten();
     html! {
         <>
@@ -145,7 +158,7 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
             if !doubts.is_empty() || !marks.open.is_empty() {
                 <Settling {doubts} {has_marks} open={marks.open.len()} on_columns={&props.on_columns} {lang} />
             }
-            <OpenSubmissions shown={marked.clone()} answers={(**same_students).clone()} {on_answers} />
+            <OpenSubmissions shown={marked.clone()} answers={choices.answers.clone()} {on_answers} />
             if has_marks {
                 { marks.copies(lang).map(|words| copies(words, has_sites.then_some(counts_sites), lang)) }
                 { task_bars(marked, lang) }
@@ -155,9 +168,9 @@ fn view(props: &Props, marked: &Rc<MarkedClass>, fitting: Option<&FittingCourse>
                 </div>
             }
             if asks_shared {
-                { shared_runs(counts_shared, lang) }
+                { shared_runs(choices.counts_shared, &choosing(draw, |choices, counts| choices.counts_shared = counts), lang) }
             }
-            { lists_row(has_marks.then_some(marked), book, roster, lang) }
+            { lists_row(has_marks.then_some(marked), choices, draw, lang) }
             if let Some(book) = gradebook.filter(|_| has_marks) {
                 <Filling key={&*book.0} book={book.clone()} shown={marked.clone()} />
             }
@@ -182,17 +195,13 @@ fn save_on_click(
 }
 
 /// The buttons that save the marks, if there are any, and that choose a list of the class.
-fn lists_row(
-    marked: Option<&Rc<MarkedClass>>,
-    book: &UseStateHandle<ClassListFile>,
-    roster: &UseStateHandle<ClassListFile>,
-    lang: Lang,
-) -> Html {
-    let chosen = |file: &UseStateHandle<ClassListFile>| {
-        let setter = file.setter();
+fn lists_row(marked: Option<&Rc<MarkedClass>>, choices: &Choices, draw: &UseForceUpdateHandle, lang: Lang) -> Html {
+    let on_book = choosing(draw, |choices, file| choices.book = file);
+    let on_roster = choosing(draw, |choices, file| choices.roster = file);
+    let chosen = |file: &ClassListFile, on_file: &Callback<ClassListFile>| {
         html! { <>
             if let Some(list) = &file.list {
-                <button type="button" class="btn btn--quiet" data-role="drop-list" onclick={move |_| setter.set(ClassListFile::default())}>
+                <button type="button" class="btn btn--quiet" data-role="drop-list" onclick={on_file.reform(|_| ClassListFile::default())}>
                     { say!(lang, "Do without {}", "不使用 {}", list.0) }
                 </button>
                 if let Some(guess) = list.1.guess(lang) {
@@ -209,10 +218,10 @@ fn lists_row(
                     <button type="button" class="btn btn--primary" data-role="save-marks"
                         onclick={save_on_click(marked, "marks.csv", |marked| marked.marks.csv(None))}>{ lang.pick("Download the marks", "下载成绩") }</button>
                 }
-                { chooser(lang.pick("Fill a gradebook…", "填入成绩册……"), "gradebook", &class_list_reader(book.clone(), Gradebook::read, lang)) }
-                { chooser(lang.pick("Choose a roster…", "选择名单……"), "roster", &class_list_reader(roster.clone(), Gradebook::read_roster, lang)) }
-                { chosen(book) }
-                { chosen(roster) }
+                { chooser(lang.pick("Fill a gradebook…", "填入成绩册……"), "gradebook", &class_list_reader(&choices.book, &on_book, Gradebook::read, lang)) }
+                { chooser(lang.pick("Choose a roster…", "选择名单……"), "roster", &class_list_reader(&choices.roster, &on_roster, Gradebook::read_roster, lang)) }
+                { chosen(&choices.book, &on_book) }
+                { chosen(&choices.roster, &on_roster) }
             </div>
             <p class="quiet">{ lang.pick(
                 "The marks are unscaled: one point for each task. A gradebook is your platform's export as CSV. A roster is any list of the class, as CSV, XLSX, ODS or HTML.",
@@ -247,23 +256,24 @@ fn grades_csv(marked: &MarkedClass) -> String {
 }
 
 fn class_list_reader(
-    book: UseStateHandle<ClassListFile>,
+    present: &ClassListFile,
+    on_file: &Callback<ClassListFile>,
     read: fn(&[u8], Lang) -> Result<Gradebook, String>,
     lang: Lang,
 ) -> Callback<Vec<File>> {
+    let (present, on_file) = (present.list.clone(), on_file.clone());
     Callback::from(move |chosen: Vec<File>| {
         let Some(file) = chosen.into_iter().next() else {
             return;
         };
-        let (book, lab) = (book.clone(), LabStrings::of(lang));
+        let (present, on_file, lab) = (present.clone(), on_file.clone(), LabStrings::of(lang));
         spawn_local(async move {
             let bytes = files::bytes(&file, 0).await.ok_or_else(|| lab.grade_unread.to_owned());
-            book.set(match bytes.and_then(|bytes| read(&bytes, lang)) {
+            on_file.emit(match bytes.and_then(|bytes| read(&bytes, lang)) {
                 Ok(list) => ClassListFile { list: Some(Rc::new((file.name(), list))), refusal: None },
-                Err(why) => ClassListFile {
-                    list: book.list.clone(),
-                    refusal: Some(format!("{}{}{why}", file.name(), lab.colon)),
-                },
+                Err(why) => {
+                    ClassListFile { list: present, refusal: Some(format!("{}{}{why}", file.name(), lab.colon)) }
+                }
             });
         });
     })
@@ -292,15 +302,14 @@ fn task_bars(MarkedClass { marks, briefs, .. }: &MarkedClass, lang: Lang) -> Htm
 }
 
 /// How many runs are copies, and the choice whether the site's own count, if there are any.
-fn copies(words: String, counts_sites: Option<&UseStateHandle<bool>>, lang: Lang) -> Html {
+fn copies(words: String, counts_sites: Option<(bool, Callback<bool>)>, lang: Lang) -> Html {
     let counted = html! { <p class="notice" data-role="copies">{ words }</p> };
-    let Some(counts_sites) = counts_sites else { return counted };
-    let (checked, setter) = (**counts_sites, counts_sites.setter());
+    let Some((checked, on_change)) = counts_sites else { return counted };
     html! {
         <>
             { counted }
             <label class="check">
-                <input type="checkbox" {checked} onchange={move |_| setter.set(!checked)} data-role="count-site" aria-describedby="help-count-site" />
+                <input type="checkbox" {checked} onchange={on_change.reform(move |_| !checked)} data-role="count-site" aria-describedby="help-count-site" />
                 <span>{ lang.pick("The site's own runs earn points", "网站自带的运行也计分") }</span>
             </label>
             <p id="help-count-site" class="field__help">{ lang.pick(
@@ -312,14 +321,13 @@ fn copies(words: String, counts_sites: Option<&UseStateHandle<bool>>, lang: Lang
 }
 
 /// Asks whether runs that may have been part of the question count as the students' own work.
-fn shared_runs(counts: &UseStateHandle<Option<bool>>, lang: Lang) -> Html {
+fn shared_runs(counts: Option<bool>, on_change: &Callback<Option<bool>>, lang: Lang) -> Html {
     let label = say!(lang, "Runs that may be part of the question", "可能是题目自带的运行");
     let choices = [
         say!(lang, "are the question's, and earn no points", "是题目自带的，不计分"),
         say!(lang, "are the students', and earn points", "是学生的，计分"),
     ];
-    let setter = counts.setter();
-    let choose = Callback::from(move |chosen: Option<usize>| setter.set(chosen.map(|at| at == 1)));
-    let field = select(label, "shared-runs", &choices, (**counts).map(usize::from), choose);
+    let choose = on_change.reform(|chosen: Option<usize>| chosen.map(|at| at == 1));
+    let field = select(label, "shared-runs", &choices, counts.map(usize::from), choose);
     html! { <div class="beside__row">{ field }</div> }
 }
