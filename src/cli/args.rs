@@ -407,6 +407,9 @@ pub(super) struct GradeArgs {
     /// The course's link. It says which tasks count, and whether each student has their own seeds.
     #[arg(long, value_name = "LINK")]
     pub course: Option<String>,
+    /// Print marks without a course, although runs have students' own seeds. A copied run then earns its point.
+    #[arg(long, conflicts_with = "course")]
+    pub ignore_seeds: bool,
     /// Print marks: a row a student, a column a task, a total and notes.
     #[arg(long)]
     pub marks: bool,

@@ -44,6 +44,7 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
         warn(&say!("programs were checked with {conditions}", "检查程序时使用：{conditions}"));
     }
     let mut rules = syllabus.rules(lessons::find, &checked);
+    rules.needs_course &= args.marks && !args.ignore_seeds;
     rules.counts_sites = args.count_site_runs;
     rules.counts_shared = (args.count_shared_runs || args.ignore_shared_runs).then_some(args.count_shared_runs);
     rules.same_students.clone_from(&args.same_student);
@@ -76,12 +77,6 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
             None => print(args, (&pile, &checked, &marks), output)?,
         }
         if wants_marks {
-            if syllabus.is_empty() {
-                warn(&say!(
-                    "seeds were not checked, so a run that was copied from a classmate earns its point; give the course's link with --course",
-                    "没有核对种子，因此从同学那里抄来的运行也会得分；请用 --course 给出课程的链接"
-                ));
-            }
             account += &(lang().pick(" ", "").to_owned() + &scale.words(&marks, lang()));
         }
     }

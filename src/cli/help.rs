@@ -196,6 +196,7 @@ const ARGUMENTS: &[(&str, &str, &str)] = &[
     ("grade", "id_column", "表格中学号一列的标题或序号。"),
     ("grade", "max", "完成全部任务所得的成绩；成绩册没有写明满分时使用。与 `--marks` 同用时会增加一列 `grade`。"),
     ("grade", "count_site_runs", "网站自带的运行也计分。"),
+    ("grade", "ignore_seeds", "即使运行用的是学生各自的种子，也不要求 `--course`，直接输出成绩。这时抄来的运行也会得分。"),
     ("grade", "count_shared_runs", "分不清是学生的还是题目自带的运行，一律计分。"),
     ("grade", "ignore_shared_runs", "这类运行一律不计分。"),
     ("grade", "same_student", "按提示给出的写法，回答关于某份作业的问题。`A=B` 把作业 A 计入学生 B 名下，`A=B:copied` 把它记在 B 名下但不计分，`A=none` 表示它不是本班的作业。只写一个学号时，填写这个学号的人都算作同一名学生。可以多次给出。"),

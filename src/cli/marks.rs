@@ -84,6 +84,10 @@ pub(super) fn doubt_words(doubt: &Doubt) -> String {
             "{words}。请用 --name-column 和 --id-column 指定，或用 --roster 给出名单"
         ),
         Remedy::Roster => say!("{words}. Give the class with --roster", "{words}。请用 --roster 给出名单"),
+        Remedy::Course => say!(
+            "{words}. Give the course's link with --course, or grade without checking seeds with --ignore-seeds",
+            "{words}。请用 --course 给出课程的链接，或加上 --ignore-seeds 不核对种子直接评分"
+        ),
         Remedy::Maximum => say!("{words}. Give it with --max", "{words}。请用 --max 给出"),
         Remedy::Correction => say!(
             "{words}. Put the right ID into the file or its name, and give the class with --roster",

@@ -4,7 +4,7 @@ use super::Breach;
 use super::source::Source;
 
 /// The files that write to the browser's storage by themselves, each with what it keeps. None of that is a user's text.
-const WRITERS: [(&str, &str); 18] = [
+const WRITERS: [(&str, &str); 17] = [
     ("browser/documents.rs", "the store itself"),
     ("browser/enrolment.rs", "the student's ID"),
     ("browser/resume.rs", "a tab's run, for a reload"),
@@ -13,12 +13,11 @@ const WRITERS: [(&str, &str); 18] = [
     ("lesson_page/effects.rs", "which panels are open"),
     ("pages/designer/brief_form.rs", "a tab's copy of its unfinished brief, for a reload"),
     ("pages/designer/kept.rs", "a tab's *Undo*"),
-    ("pages/homework/assignments.rs", "links of programs that passed"),
     ("pages/homework/storage.rs", "the last course"),
     ("pages/workshop/controller.rs", "a setting"),
-    ("pages/workshop/passed.rs", "links of programs that passed"),
     ("site/challenge_progress.rs", "solved challenges"),
     ("site/hand_in.rs", "the student's name"),
+    ("site/passed.rs", "links of programs that passed"),
     ("site/practice_progress.rs", "the best score, and a tab's round"),
     ("site/progress.rs", "solved tasks"),
     ("site/quiz_progress.rs", "the latest attempt at a quiz"),

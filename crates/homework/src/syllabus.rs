@@ -246,6 +246,7 @@ impl Syllabus {
         let assignments = self.assignments.iter().filter(|id| is_assignment(id));
         rules.tasks.extend(assignments.map(|id| format!("{ID}/{id}")));
         if self.is_empty() {
+            rules.needs_course = true;
             let played = checked.iter().filter(|one| one.link.is_some() || one.is_program);
             let tasks: BTreeSet<&String> = played.flat_map(|one| &one.task).collect();
             rules.tasks.extend(tasks.into_iter().cloned());

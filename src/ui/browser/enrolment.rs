@@ -10,7 +10,8 @@ use super::{site_url, storage};
 use crate::homework::course::Part;
 use crate::homework::query::value;
 use crate::homework::seat::Seat;
-use crate::ui::model::route::{LessonRoute, Page, Route, asks_playground};
+use crate::ui::model::lecture::LECTURE;
+use crate::ui::model::route::{LessonRoute, Page, Route, asked, asks_playground};
 
 /// The query of the course that the address is in.
 pub fn course() -> Option<String> {
@@ -72,6 +73,8 @@ pub fn detour(route: &Route) -> Option<String> {
     let to_course = |query: &str| Some(format!("#/course?{query}"));
     match (route, &package_query) {
         (Route::Page(Page::Course, query), _) if package_query.as_ref().is_none_or(|it| it == query) => None,
+        // Whoever presents the stories is no student.
+        (Route::Lesson(_), None) if asked(&site_url::asked(), LECTURE).is_some() => None,
         _ if key().is_some() && id().is_none() => to_course(&course()?),
         // Outside a package, every other route is allowed.
         (_, None) => None,

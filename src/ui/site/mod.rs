@@ -8,6 +8,7 @@ pub(super) mod manual;
 pub(super) mod map;
 pub(super) mod my_story;
 pub(super) mod offline;
+pub(super) mod passed;
 pub(super) mod practice_progress;
 pub mod progress;
 pub mod qr_code;

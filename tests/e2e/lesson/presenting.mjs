@@ -119,6 +119,10 @@ export default {
     assert.equal(await page.locator(`${SLIDE} li`).count(), 2);
     await click(lesson, 'PageUp');
     assert.equal(await page.getByText('End of the lecture').count(), 0);
+
+    await lesson.follow('#/teach?own=0a1b&l=retry&v=1');
+    await page.getByRole('link', { name: 'Present its stories' }).click();
+    await page.locator('[data-role=counter]', { hasText: 'Story 1 of 3' }).waitFor();
   },
 
   async 'a lecture from the page for teachers opens with its question, and every press of an arrow has an effect at once'(visits) {

@@ -69,6 +69,27 @@ export default {
     await page.getByRole('checkbox', { name: 'Brief: Shop · 15 min' }).waitFor();
   },
 
+  async 'a passed program belongs to the ID under which it was passed'(visits) {
+    const query = 'own=0a1b&py=election&l=&v=1';
+    const student = await visits.visit({ path: `#/course?${query}` });
+    const { page } = student;
+    const solvedUnder = async (id) => {
+      await student.follow(`#/course?${query}`);
+      await page.getByRole('button', { name: 'Change' }).click();
+      await page.fill('[data-role=id]', id);
+      await page.getByRole('button', { name: 'Use this ID' }).click();
+      await page.locator('[data-role=id-given]', { hasText: id }).waitFor();
+      return page.locator('.task--solved[data-assignment=election]').count();
+    };
+    await page.fill('[data-role=id]', 's1');
+    await page.getByRole('button', { name: 'Begin' }).click();
+    await student.follow(`#/tasks?${query}`);
+    const file = { netsplit: 'homework', version: 1, name: 'Ada', solved: { workshop: { election: '2.AAAA' } } };
+    await page.setInputFiles('[data-role=import]', await written('homework.json', JSON.stringify(file)));
+    await page.locator('.task--solved[data-assignment=election]').waitFor({ state: 'attached' });
+    assert.deepEqual([await solvedUnder('s2'), await solvedUnder('S1')], [0, 1]);
+  },
+
   async 'one student solves, one copies and one hands in nothing: the marks are in the worksheet'(visits) {
     const office = await teacher(visits);
     const course = await madeCourse(office);
@@ -94,9 +115,9 @@ export default {
     const [handIn] = await Promise.all([honest.page.waitForEvent('download'), honest.page.locator('[data-role=save-hand-in]').click()]);
     assert.equal(handIn.suggestedFilename(), 'netsplit-张三-S1.txt');
     const upload = await written(handIn.suggestedFilename(), await readFile(await handIn.path()));
-    const [checked, unchecked] = [['--course', course], []].map((flags) => printed('grade', upload, '--marks', ...flags));
+    const [checked, unchecked] = [['--course', course], ['--ignore-seeds']].map((flags) => printed('grade', upload, '--marks', ...flags));
     assert.match(checked.stdout, /\n张三 \(S1\),s1,1,/);
-    assert.deepEqual([checked, unchecked].map(({ stderr }) => stderr.includes('seeds were not checked')), [false, true]);
+    assert.match(unchecked.stdout, /\n张三 \(S1\),s1,1,/);
 
     const copier = honest;
     await copier.revisit(hashOf(course));
@@ -124,6 +145,9 @@ export default {
     await toView(page, 'grade');
     await page.locator('[data-role=files]').setInputFiles(download);
     await page.locator('[data-role=no-course]').waitFor();
+    assert.equal(await page.locator('[data-role=marks]').count(), 0, 'own seeds need the course');
+    await page.locator('[data-role=no-course] input').check();
+    await page.locator('[data-role=marks], [data-role=open]').first().waitFor();
     await page.getByLabel('The course to grade').selectOption({ index: 1 });
     await page.locator('[data-role=no-course]').waitFor({ state: 'detached' });
     // The hand-ins and their course outlast a look at another view.

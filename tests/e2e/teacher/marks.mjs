@@ -63,8 +63,9 @@ export default {
     await page.getByText('count.xlsx: skipped').waitFor();
     await page.locator('[data-role=gradebook]').setInputFiles(await written('book.csv', book('')));
     await page.getByText('book.csv: it is not UTF-8').waitFor();
+    await page.fill('[data-role=maximum]', '1');
     await page.locator('[data-role=scale]', { hasText: '"EX" stays' }).waitFor();
-    assert.deepEqual(await saved(page, 'save-gradebook'), book('1'));
+    assert.deepEqual(await saved(page, 'save-gradebook'), book('1.00'));
     assert.deepEqual(await findings(page, '[data-role=filling]'), []);
   },
 

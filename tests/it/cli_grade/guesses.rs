@@ -93,7 +93,7 @@ fn a_forwarded_mail_is_its_authors_without_an_address_or_a_mark_in_the_subject()
 /// `--into` writes the totals into a column of a gradebook. If that column is out of 100, say, a total of 1 solved task
 /// would be misread, so the teacher must give the scale with `--max`.
 #[test]
-fn a_gradebook_that_expects_a_scale_is_not_filled_with_raw_totals() {
+fn a_gradebook_whose_maximum_is_unknown_is_not_filled() {
     let fill = |book: &str, column| {
         let (book, stdin) = (csv_file("unscaled", book), with_links("Ada Example (7001),raft/two-terms,@1"));
         Printed::grade(&["-", "--course", TASK_COURSE, "--into", &book, "--column", column], stdin.as_bytes())
@@ -109,11 +109,12 @@ fn a_gradebook_that_expects_a_scale_is_not_filled_with_raw_totals() {
         "Name,Student ID,HW1\nPoints,,100\nAda Example,7001,",
         // The maximum has its own column.
         "Name,Student ID,HW1,HW1 - Max Points\nAda Example,7001,,20",
+        "Name,Student ID,Retries Score,Retries Max\nAda Example,7001,,20",
+        "Name,Student ID,Homework 1 /25\nAda Example,7001,",
+        "Name,Student ID,HW1\nAda Example,7001,",
     ] {
         fill(book, homework_column).assert_stops("--max");
     }
-    // A table without a scale gets Ada's total of 1 in its third column. The IDs must not be overwritten.
     let plain_book = "Name,Student ID,HW1\nAda Example,7001,";
-    fill(plain_book, homework_column).column(3, "1");
     fill(plain_book, id_column).assert_stderr("says who the students are");
 }

@@ -9,7 +9,7 @@ use super::{folder, grade, solution};
 use crate::common::cli::{assert_refused, program, text};
 use netsplit::homework::seat::Seat;
 use netsplit::lessons;
-use netsplit::session::{Params, STEPS_MAX};
+use netsplit::session::{Params, STEPS_MAX, script_of};
 use netsplit::sim::{Input, Micros, NodeFault};
 use serde_json::Value;
 
@@ -92,11 +92,14 @@ fn design(seed: u64) -> String {
 }
 
 #[test]
-fn equal_runs_are_noted_without_a_course_even_if_the_task_has_few_answers() {
+fn own_seeds_without_a_course_are_a_question_and_equal_runs_are_then_noted() {
     let twice = |seed| {
         let link = design(seed);
         let list = format!("Ada (s1),design/level-1,{link}\nBo (s2),design/level-1,{link}\n");
-        marks(&["--marks"], list.as_bytes())
+        if seed != 1 {
+            Printed::grade(&["-", "--marks"], list.as_bytes()).assert_stops("--ignore-seeds");
+        }
+        marks(&["--marks", "--ignore-seeds"], list.as_bytes())
     };
     let (found, stderr) = twice(Seat::of("0a1b", "s1").seed(1));
     assert!(found.ends_with("Bo (s2),s2,1,1,design/level-1: same run as Ada (s1); no seeds were checked\n"), "{found}");
@@ -117,25 +120,34 @@ fn a_playgrounds_run_earns_no_point() {
 }
 
 #[test]
-fn every_stored_solution_of_today_and_of_the_release_is_the_sites_but_a_rule_or_a_design() {
-    let mut list = String::new();
+fn every_stored_solution_of_today_and_of_the_release_is_the_sites_unless_an_honest_one_may_equal_it() {
+    let (mut list, mut links) = (String::new(), Vec::new());
     for entry in lessons::all() {
         let id = entry.about.id;
         let mut files = netsplit_press::released_lists(format!("lessons/{id}").as_ref()).unwrap();
         files.push(crate::common::record_path(id, "runs.txt"));
         for line in String::from_iter(files.iter().map(|file| std::fs::read_to_string(file).unwrap())).lines() {
             if let Some((task, rest)) = line.strip_prefix("task.").and_then(|it| it.split_once(' ')) {
-                list += &format!("{},{id}/{task},{}\n", list.len(), rest.rsplit(' ').next().unwrap());
+                links.push(rest.rsplit(' ').next().unwrap().to_owned());
+                list += &format!("{},{id}/{task},{}\n", list.len(), links[links.len() - 1]);
             }
         }
     }
     let json: Value = serde_json::from_slice(&grade(&["-", "--json"], list.as_bytes()).stdout).unwrap();
     let rows = json["submissions"].as_array().unwrap();
     assert!(rows.len() >= 2 * 275, "{}", rows.len());
-    for row in rows {
-        let is_built = ["/build-", "design/level-"].iter().any(|kind| row["task"].to_string().contains(kind));
-        assert_eq!(row["copied"].as_str(), (!is_built).then_some("site"), "{row}");
+    let mut obvious = Vec::new();
+    for (row, link) in rows.iter().zip(&links) {
+        let task = row["task"].as_str().unwrap();
+        let is_built = ["/build-", "design/level-"].iter().any(|kind| task.contains(kind));
+        let step = row["why"].as_str().unwrap().split([' ', ';']).find_map(|word| word.parse().ok()).unwrap();
+        let is_made_while_paused = script_of(link).unwrap().before(step).0.iter().all(|act| act.at == Micros::ZERO);
+        obvious.extend(is_made_while_paused.then_some(task));
+        assert_eq!(row["copied"].as_str(), (!is_built && !is_made_while_paused).then_some("site"), "{row}");
     }
+    assert!(["broadcast/three-chats", "transactions/commit-unseen"].iter().all(|task| obvious.contains(task)));
+    let (found, _) = marks(&["--marks"], format!("Nora,{}", solution("broadcast", "three-chats")).as_bytes());
+    assert!(found.ends_with("Nora,,1,1,\n"), "{found}");
 }
 
 #[test]
@@ -172,8 +184,9 @@ fn with_own_seeds_only_a_students_own_runs_count() {
     let sheet = "Identifier,Full name,Email address,Grade\nParticipant 7001,Ed,s5@example.org,\nParticipant 7002,Flo,s6@example.org,\n";
     let sheet = folder("own-seeds", &[("sheet.csv", sheet)]) + "/sheet.csv";
     let answer = "flo-7002-s5=7002:copied";
-    let (found, _) = marks(&["--course", OWN_SEEDS_COURSE, "--into", &sheet, "--same-student", answer], &class);
-    assert!(found.ends_with("Ed,s5@example.org,1\nParticipant 7002,Flo,s6@example.org,0\n"), "{found}");
+    let (found, _) =
+        marks(&["--course", OWN_SEEDS_COURSE, "--into", &sheet, "--max", "2", "--same-student", answer], &class);
+    assert!(found.ends_with("Ed,s5@example.org,1.00\nParticipant 7002,Flo,s6@example.org,0.00\n"), "{found}");
     let plain = grade(&args[..3], &download(&texts[2..4]));
     assert_eq!(text(&plain.stdout).matches(",no,").count(), 2);
 }
@@ -306,8 +319,13 @@ fn one_column_of_a_gradebook_is_filled_and_every_other_cell_stays() {
 fn what_only_looks_like_moodle_or_like_one_student_is_not_taken_for_it() {
     let list = line("张三(s1)", &run(5)) + &line("李四(1班)", &run(6)) + &line("王五(1班)", &run(7));
     let book = "班级,学号,姓名,作业1,作业2\n计科2301,S1,张三,#,85\n计科2301,S2,赵六,,85\n";
-    let stderr =
-        check_filled("own-book", book, &["--column", "作业1", "--same-student", "1班=none"], list.as_bytes(), "1");
+    let stderr = check_filled(
+        "own-book",
+        book,
+        &["--column", "作业1", "--same-student", "1班=none", "--max", "2"],
+        list.as_bytes(),
+        "1.00",
+    );
     assert!(stderr.contains("李四(1班); 王五(1班)"), "{stderr}");
     let numbered = format!("id,name,task,link\n7001,{}", line("Ada", &run(5)));
     let book = folder("numbered", &[("a.csv", "Identifier,Full name,Grade\nParticipant 7001,Bo,\n")]) + "/a.csv";

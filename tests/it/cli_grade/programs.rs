@@ -47,8 +47,11 @@ fn a_download_of_programs_fills_the_gradebook_and_copies_are_noted() {
     let output = grade(&[&args[..], &["--marks"]].concat(), &download);
     let expect = "\u{feff}name,id,workshop/exactly-once,total,notes\n\
         Ada,1,1,1,workshop/exactly-once: same program as Bo\nBo,2,1,1,workshop/exactly-once: same program as Ada\n\
-        Cy,3,0,0,\nDi,4,0,0,\nEd,5,0,0,workshop/exactly-once: The program is not plain text.\n";
-    assert_eq!((text(&output.stdout), output.status.code()), (expect, Some(0)));
+        Cy,3,0,0,\"workshop/exactly-once: fails in run 1";
+    let found = text(&output.stdout);
+    assert!(found.starts_with(expect) && found.contains("\nDi,4,0,0,\"workshop/exactly-once: fails"), "{found}");
+    assert!(found.ends_with("\nEd,5,0,0,workshop/exactly-once: The program is not plain text.\n"), "{found}");
+    assert_eq!(output.status.code(), Some(0));
     let stderr = text(&output.stderr);
     let language = format!("seeds {SEEDS}, language version {:08x}", python::language());
     assert!(stderr.contains(&language), "{stderr}");
@@ -219,8 +222,9 @@ fn the_files_in_a_folder_are_one_students() {
     ];
     let (class, course) = (folder("programs-owners", &files), "py=exactly-once&l=&v=1");
     let output = grade(&[&class, "--course", course, "--seeds", SEEDS, "--marks"], b"");
-    let expect = "\u{feff}name,id,workshop/exactly-once,total,notes\nada,,0,0,\nbob,,1,1,\n";
-    assert_eq!(text(&output.stdout), expect);
+    let found = text(&output.stdout);
+    assert!(found.contains("\nada,,0,0,\"workshop/exactly-once: fails without any fault"), "{found}");
+    assert!(found.ends_with("\nbob,,1,1,\n") && found.lines().count() == 3, "{found}");
     let stderr = text(&output.stderr);
     assert_eq!(stderr.matches("a further program of bob").count(), 2, "{stderr}");
     assert_eq!(output.status.code(), Some(0));

@@ -14,7 +14,7 @@ fn case(line: &str) -> Printed {
 /// The bytes of a filled gradebook, and standard error.
 fn filled(work: &str, book: &str, column: &str) -> (Vec<u8>, String) {
     let [work, book] = [work, book].map(|it| format!("tests/it/cli_grade/cases/quirks/{it}"));
-    let output = grade(&[&work, "--into", &book, "--column", column, "--course", COURSE], b"");
+    let output = grade(&[&work, "--into", &book, "--column", column, "--course", COURSE, "--max", "5"], b"");
     (output.stdout, text(&output.stderr).to_owned())
 }
 
@@ -65,14 +65,14 @@ fn a_worksheets_scale_is_understood_or_refused() {
 #[test]
 fn a_gradebook_keeps_its_encoding_its_excuses_and_its_decimal_mark() {
     let (bytes, stderr) = filled("ids.csv", "mac-roman-book.csv", "3");
-    assert!(bytes.starts_with(b"name,student id,grade\nZo\x91 M\x9fller,s101,1\n"));
+    assert!(bytes.starts_with(b"name,student id,grade\nZo\x91 M\x9fller,s101,2.50\n"));
     assert!(stderr.contains("is not UTF-8, and was read as"), "{stderr}");
     assert!(filled("canvas.zip", "canvas-split.csv", "7").0.starts_with(b"LastName"));
     assert!(
         filled("links.csv", "semicolon-book.csv", "3").0.ends_with(b";5,00\nBo Sample;7002;2,50\nCy Probe;7003;3,5\n")
     );
     case("canvas.zip --into canvas.csv").column(6, "10.00|EX|5.00||").assert_stderr("\"EX\" stays");
-    case("links.csv --into no-id.csv").column(3, "2|1||");
+    case("links.csv --into no-id.csv --max 2").column(3, "2.00|1.00||");
 }
 
 #[test]
@@ -98,8 +98,9 @@ fn a_gradebook_is_filled_in_its_own_file_and_a_refusal_leaves_that_alone() {
     let (work, folder) = ("tests/it/cli_grade/cases/quirks/ids.csv", tempfile::tempdir().unwrap());
     let book = folder.path().join("book.csv").display().to_string();
     std::fs::copy("tests/it/cli_grade/cases/quirks/mac-roman-book.csv", &book).unwrap();
-    let fill =
-        |column, file| grade(&[work, "--into", &book, "--column", column, "--course", COURSE, "--output", file], b"");
+    let fill = |column, file| {
+        grade(&[work, "--into", &book, "--column", column, "--course", COURSE, "--max", "5", "--output", file], b"")
+    };
     let before = std::fs::read(&book).unwrap();
     assert_eq!((fill("99", &book).status.code(), std::fs::read(&book).unwrap()), (Some(2), before));
     assert!(text(&fill("3", "no-such-folder/book.csv").stderr).contains("no-such-folder/book.csv cannot be written"));

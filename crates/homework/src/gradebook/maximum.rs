@@ -8,7 +8,7 @@ use super::{Gradebook, Scale};
 use crate::hand_in::{Doubt, Remedy};
 use crate::identity::listed::Listed;
 use crate::marks::Marks;
-use crate::marks::scale::{has_decimal_comma, in_title, is_ambiguous, is_moodles_title};
+use crate::marks::scale::{has_decimal_comma, in_title, is_ambiguous};
 use engine::i18n::{Lang, say};
 
 const MAXIMUM_TITLES: [&str; 3] = ["maximum grade", "最高成绩", "最高分"];
@@ -47,15 +47,10 @@ impl Gradebook {
         from_title.or(cell.cloned())
     }
 
-    /// How totals become the grades of a column: by the maximum that is given, or else by the gradebook's. Without any,
-    /// a grade is the total itself, unless the column plainly expects something else.
+    /// How totals become the grades of a column: by the maximum that is given, or else by the gradebook's.
     pub fn scale(&self, column: usize, given: Option<f64>, marks: &Marks, lang: Lang) -> Result<Scale, Doubt> {
         let scale = self.own_scale(column);
         let title = self.columns().get(column).map_or("", |title| title);
-        let cells = self.student_rows().filter_map(|it| self.sheet.records[it.record].get(column));
-        // A total is at most the number of tasks, so a higher grade shows that the column has another scale.
-        let exceeds_task_count =
-            cells.filter_map(|cell| Scale::parse(cell)).any(|grade| grade > marks.tasks.len() as f64);
         if let Some(steps) = self.scale_of_words(column) {
             let message = say!(
                 lang,
@@ -76,33 +71,17 @@ impl Gradebook {
         }
         match given {
             Some(_) => Ok(Scale { maximum: given, is_read: false, ..scale }),
-            None if scale.maximum.is_none() && (self.expects_scale(column) || exceeds_task_count) => {
+            None if scale.maximum.is_none() => {
                 let message = say!(
                     lang,
-                    "the gradebook does not say what the maximum of {title:?} is",
-                    "成绩册没有写明 {title:?} 的满分是多少"
+                    "the gradebook does not say what the maximum of {title:?} is (with one point for each task, it is {})",
+                    "成绩册没有写明 {title:?} 的满分是多少（若每个任务 1 分，则为 {}）",
+                    marks.out_of()
                 );
                 Err(Doubt::new(&message, Remedy::Maximum))
             }
             None => Ok(scale),
         }
-    }
-
-    /// Whether a column is of a platform's export, or has a number above the students or a maximum beside it.
-    fn expects_scale(&self, column: usize) -> bool {
-        let (titles, first) = (self.columns(), self.student_rows().next().map_or(0, |it| it.record));
-        let title = titles.get(column).map_or("", |title| title.trim());
-        // Blackboard ends a title with `|12345`, and Canvas has columns such as "SIS User ID".
-        let is_blackboards = title.rsplit_once('|').is_some_and(|(_, number)| number.parse::<u64>().is_ok());
-        let is_canvas = titles.iter().any(|title| title.starts_with("SIS "));
-        let above = self.sheet.records.get(self.header + 1..first).unwrap_or_default();
-        let has_number_above =
-            above.iter().filter_map(|cells| cells.get(column)).any(|cell| Scale::parse(cell).is_some());
-        let has_maximum_beside = titles.get(column + 1).is_some_and(|next| {
-            MAXIMUM_TITLES.contains(&&*next.trim().to_lowercase())
-                || next.strip_prefix(title).is_some_and(|rest| rest.to_lowercase().contains("max"))
-        });
-        is_moodles_title(title) || is_blackboards || is_canvas || has_number_above || has_maximum_beside
     }
 
     /// A quote that is not closed takes the following rows into its cell, and a grade would replace them.

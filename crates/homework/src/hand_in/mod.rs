@@ -105,6 +105,8 @@ pub enum Remedy {
     Columns(Vec<String>),
     /// A list of the class.
     Roster,
+    /// The course, or the teacher's decision to do without checking seeds.
+    Course,
     /// The most that a student can get in the gradebook's column.
     Maximum,
     /// A change to the file: a name or an ID.

@@ -44,6 +44,8 @@ pub struct Rules {
     pub tasks: Vec<String>,
     /// The key of a course in which each student has their own seeds.
     pub key: Option<String>,
+    /// Whether no course was given, so that runs with students' own seeds are a doubt.
+    pub needs_course: bool,
     /// Whether the site's own runs earn points.
     pub counts_sites: bool,
     /// Whether a run earns points if it may have come with the question; `None` until the teacher has decided.
@@ -193,10 +195,10 @@ impl Mark {
         for at in self.hand_ins.iter().flatten() {
             let (hand_in, finding) = (&checked[*at], &marks.findings[*at]);
             self.total += u32::from(finding.counts);
-            // A run that solves nothing has no more to say, but a quiz has its score.
+            // A run that solves nothing has no more to say, but a quiz has its score, and a program its failure.
             let has_score = hand_in.task.as_ref().and_then(|it| it.split_once('/')).is_some_and(|(_, id)| is_quiz(id));
-            let failure =
-                ((hand_in.link.is_none() || has_score) && !hand_in.grade.solved).then_some(&hand_in.grade.why);
+            let failure = ((hand_in.link.is_none() || hand_in.is_program || has_score) && !hand_in.grade.solved)
+                .then_some(&hand_in.grade.why);
             if let (Some(task), Some(why)) = (&hand_in.task, finding.remark.as_ref().or(failure)) {
                 self.notes.push(say!(lang, "{task}: {why}", "{task}：{why}"));
             }
@@ -311,6 +313,14 @@ impl Marks {
             all.doubts.push(Doubt::new(&words, Remedy::OtherFile).local());
         }
         all.doubts.extend(unclear_runs);
+        if rules.needs_course && checked.iter().any(Checked::has_personal_seed) {
+            let words = say!(
+                lang,
+                "runs have students' own seeds, and without the course a run that was copied from a classmate would earn its point",
+                "有些运行用的是学生各自的种子；没有课程就无法核对，从同学那里抄来的运行也会得分"
+            );
+            all.doubts.push(Doubt::new(&words, Remedy::Course));
+        }
         all
     }
 

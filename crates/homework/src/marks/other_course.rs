@@ -1,5 +1,6 @@
 //! Hand-ins that may belong to another course than the one that is graded.
 
+use super::seeds::Seeds;
 use super::{Mark, Marks, Rules};
 use crate::replay::check::Checked;
 use engine::i18n::{Lang, say};
@@ -13,7 +14,7 @@ const TASKS_NAMED: usize = 6;
 pub(crate) enum Misfit {
     /// The course does not set its task.
     Task,
-    /// Its seed is not one that the course gives to its student.
+    /// Its seed is not one that the course gives to any known ID.
     Seed,
 }
 
@@ -92,11 +93,8 @@ impl Marks {
 
     /// How many hand-ins that do not fit this course would earn points under other rules. `judge` gives the marks under those.
     pub fn count_fitting(&self, checked: &[Checked], other: &Rules, judge: impl FnOnce() -> Self) -> usize {
-        // A course without a key accepts any seed, even a copied run's. So a wrong seed points to such a course only if
-        // nobody has a point in this one.
-        let seeds_are_evidence = other.key.is_some() || self.nobody_has_points();
         let may_fit = |at: &usize| {
-            self.findings[*at].misfit.is_some_and(|misfit| misfit == Misfit::Task || seeds_are_evidence)
+            self.findings[*at].misfit.is_some()
                 && checked[*at]
                     .task
                     .as_ref()
@@ -104,6 +102,14 @@ impl Marks {
         };
         let candidates = Vec::from_iter((0..checked.len()).filter(may_fit));
         let Some(other_marks) = (!candidates.is_empty()).then(judge) else { return 0 };
-        candidates.iter().filter(|at| other_marks.findings[**at].counts).count()
+        // A course that accepts any seed accepts a copied run's too. So a wrong seed points to such a course only if nobody
+        // has a point in this one.
+        let is_any_seed_evidence = self.nobody_has_points();
+        let fits = |at: &&usize| {
+            let there = &other_marks.findings[**at];
+            let is_evidence = self.findings[**at].misfit == Some(Misfit::Task) || there.seeds == Some(Seeds::Own);
+            there.counts && (is_evidence || is_any_seed_evidence)
+        };
+        candidates.iter().filter(fits).count()
     }
 }

@@ -159,7 +159,7 @@ pub(crate) fn in_title(title: &str) -> Option<String> {
 }
 
 /// Whether a title has the form of those in Moodle's export, such as "Quiz: Week 1 (Real)".
-pub(crate) fn is_moodles_title(title: &str) -> bool {
+fn is_moodles_title(title: &str) -> bool {
     title.contains([':', '：']) && title.ends_with([')', '）'])
 }
 

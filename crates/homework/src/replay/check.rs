@@ -4,6 +4,7 @@
 use super::grade::{Grade, examined};
 use crate::hand_in::HandIn;
 use crate::hand_in::label::Label;
+use crate::seat::Seat;
 use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros};
 use kit::entry::Entry;
@@ -34,7 +35,7 @@ pub struct Checked {
     pub(crate) seed: u64,
     /// The fingerprint: a hash of seed, parameters and timed acts, up to the solving step.
     pub(crate) print: Option<u64>,
-    /// See [`has_few_answers`].
+    /// Whether honest students may well have the same run: see [`has_few_answers`] and [`Checker::origin`].
     pub(crate) has_few_answers: bool,
     /// Whether the run is one that the site publishes, such as a task's solution.
     pub(crate) is_sites: bool,
@@ -72,6 +73,11 @@ impl Checked {
     /// Whether it is a program that this machine could not check, so that it may deserve the point that it lacks.
     pub const fn is_unchecked(&self) -> bool {
         self.is_unchecked
+    }
+
+    /// Whether it solves its task with a seed that some course has derived from a student's ID.
+    pub const fn has_personal_seed(&self) -> bool {
+        self.grade.solved && !self.is_program && Seat::holding(self.seed).is_personal()
     }
 
     /// The property that the program violates.
@@ -150,9 +156,7 @@ impl Checker {
             checked.task = Some(full_id(task));
             checked.has_few_answers = has_few_answers(&task.id);
             if let Some(step) = task.solved {
-                let (print, is_sites) = self.origin(&run, &task.id, step);
-                checked.print = print;
-                checked.is_sites = is_sites && !checked.has_few_answers;
+                self.origin(&mut checked, &run, &task.id, step);
             }
             checked
         };
@@ -162,8 +166,9 @@ impl Checker {
         }
     }
 
-    /// The hash of a run up to the step that solves a task, and whether it is one of the site's.
-    fn origin(&self, run: &Session, task: &str, step: u32) -> (Option<u64>, bool) {
+    /// Sets the hash of a run up to the step that solves a task, and whether it is one of the site's. A task opens paused
+    /// and with the site's seed, so whoever presses the obvious buttons before the clock starts has the site's run too.
+    fn origin(&self, checked: &mut Checked, run: &Session, task: &str, step: u32) {
         let (lesson, own_acts) = (run.about().id, acts(&run.script(), step));
         let is_stored = self.stored.iter().any(|stored| {
             // A link of an earlier release lacks the later parameters, and has an earlier edition.
@@ -177,10 +182,12 @@ impl Checker {
                 && params().is_ok_and(are_same)
                 && (acts(&stored.script, step) == own_acts || self.extends_stored(stored, task, &own_acts))
         });
-        let bytes = postcard::to_allocvec(&(lesson, run.seed(), run.params(), own_acts)).ok();
         // A playground suggests the very acts that solve some tasks.
-        let is_sites = is_stored || run.seed() == PLAYGROUND_SEED;
-        (bytes.map(|bytes| xxh64(&bytes, 0)), is_sites)
+        let is_playgrounds = run.seed() == PLAYGROUND_SEED;
+        checked.has_few_answers |= is_stored && !is_playgrounds && own_acts.iter().all(|(at, _)| *at == Micros::ZERO);
+        checked.is_sites = (is_stored || is_playgrounds) && !checked.has_few_answers;
+        let bytes = postcard::to_allocvec(&(lesson, run.seed(), run.params(), own_acts)).ok();
+        checked.print = bytes.map(|bytes| xxh64(&bytes, 0));
     }
 
     /// Whether these acts only add to those with which a stored run solves the task.

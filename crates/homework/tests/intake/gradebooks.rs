@@ -25,10 +25,10 @@ fn no_byte_changes_but_the_grade() {
         |text| format!("\u{feff}{text}").encode_utf16().flat_map(u16::to_le_bytes).collect(),
     ];
     for (book, old, new) in [
-        ("\"name\",student id,grade\r\n\r\n,,\n\"José \"\"J\"\",\nP\",s101,#, a \rBo,s102", "", "1"),
-        ("name,student id,grade\nJosé,s101#", "", ",1"),
-        ("name\tstudent id\tgrade\nJosé\ts101\t\"#\"\n\n", "Needs Grading", "1"),
-        ("name,student id,grade\nJosé,s101,#\n", "ex", "ex"),
+        ("\"name\",student id,HW (max 4)\r\n\r\n,,\n\"José \"\"J\"\",\nP\",s101,#, a \rBo,s102", "", "1.00"),
+        ("name,student id,HW (max 4)\nJosé,s101#", "", ",1.00"),
+        ("name\tstudent id\tHW (max 4)\nJosé\ts101\t\"#\"\n\n", "Needs Grading", "1.00"),
+        ("name,student id,HW (max 4)\nJosé,s101,#\n", "ex", "ex"),
         ("name,student id,Lab (max 10)\nJosé €,s101,#\nBo,s102,\"0,0\"\n", "", "\"2,50\""),
         ("name,student id,\"Lab [Total Pts: 1,000 Score]\"\nJosé,s101,#\n", "", "250.00"),
     ] {
@@ -54,7 +54,7 @@ fn a_short_form_of_a_name_is_joined_to_the_roster_with_a_caution() {
     let book = Gradebook::read(b"name,grade\nChris Roe,\nBo Sample,\n", Lang::En).unwrap();
     let book = book.with_roster(&Gradebook::read_roster(roster, Lang::En).unwrap());
     let marks = marks(&pile, &book);
-    let scale = book.scale(1, None, &marks, Lang::En).unwrap();
+    let scale = book.scale(1, Some(1.0), &marks, Lang::En).unwrap();
     assert_eq!(
         book.cautions(1, &marks, &scale, Lang::En),
         [r#""Chris Roe" in the gradebook is taken to be "Christopher Roe" in the roster"#]
@@ -63,6 +63,6 @@ fn a_short_form_of_a_name_is_joined_to_the_roster_with_a_caution() {
 
 #[test]
 fn an_open_quote_costs_no_rows() {
-    let why = filled(b"name,student id,grade\nAda,s101,\"3,late\nBo,s102,\n").unwrap_err();
+    let why = filled(b"name,student id,HW (max 4)\nAda,s101,\"3,late\nBo,s102,\n").unwrap_err();
     assert!(why.contains("close its quote"), "{why}");
 }

@@ -74,6 +74,8 @@ struct Choices {
     counts_sites: bool,
     /// Whether runs that may have been part of the question earn points. `None` until the teacher decides.
     counts_shared: Option<bool>,
+    /// Whether students' own seeds go unchecked if no course is chosen.
+    ignores_seeds: bool,
     /// The answers about open submissions.
     answers: Vec<String>,
     book: ClassListFile,
@@ -102,6 +104,7 @@ fn choosing<T: 'static>(draw: &UseForceUpdateHandle, change: impl Fn(&mut Choice
 pub fn Results(props: &Props) -> Html {
     let (choices, draw) = (CHOICES.with_borrow(Clone::clone), use_force_update());
     let mut rules = props.syllabus.rules(chunks::entry, props.graded.as_ref().map_or(&[], |graded| &graded.checked));
+    rules.needs_course &= !choices.ignores_seeds;
     rules.counts_sites = choices.counts_sites;
     rules.counts_shared = choices.counts_shared;
     rules.same_students.clone_from(&choices.answers);
@@ -148,15 +151,16 @@ fn view(
             <p role="status" data-role="graded">{ fill(lab.grade_done, &counts.each_ref().map(|count| &**count)) }</p>
             <p data-role="account">{ marks.account(&graded.pile, lang) }</p>
             { programs(graded, lang) }
-            if props.syllabus.is_empty() {
-                <p class="notice" data-role="no-course">{ lang.pick(
-                    "No course is chosen, so seeds were not checked: a run that was copied from a classmate earns its point. Choose your course above, or paste its link.",
-                    "未选择课程，因此没有核对种子：从同学那里抄来的运行也会得分。请在上方选择课程，或粘贴它的链接。",
-                ) }</p>
-            }
             { fitting.map(|course| course.view(&props.on_course, lang)) }
             if !doubts.is_empty() || !marks.open.is_empty() {
                 <Settling {doubts} {has_marks} open={marks.open.len()} on_columns={&props.on_columns} {lang} />
+            }
+            if props.syllabus.is_empty() && graded.checked.iter().any(Checked::has_personal_seed) {
+                <label class="check" data-role="no-course">
+                    <input type="checkbox" checked={choices.ignores_seeds}
+                        onchange={choosing(draw, |choices, _: Event| choices.ignores_seeds ^= true)} />
+                    <span>{ lang.pick("Grade without checking seeds, so that copied runs earn points too", "不核对种子直接评分，抄来的运行也会得分") }</span>
+                </label>
             }
             <OpenSubmissions shown={marked.clone()} answers={choices.answers.clone()} {on_answers} />
             if has_marks {

@@ -30,6 +30,11 @@ pub fn Settling(props: &Props) -> Html {
             Remedy::Columns(_) => {
                 say!(lang, "{words}. Choose them below, or choose a roster.", "{words}。请在下面选择，或选择一份名单。")
             }
+            Remedy::Course => say!(
+                lang,
+                "{words}. Choose your course above, or paste its link.",
+                "{words}。请在上方选择课程，或粘贴它的链接。"
+            ),
             Remedy::Roster => say!(lang, "{words}. Choose a roster.", "{words}。请选择一份名单。"),
             Remedy::Correction => say!(
                 lang,

@@ -31,12 +31,13 @@ impl Workload {
         }
     }
 
-    /// How much a course asks, apart from its programs.
+    /// How many tasks a course sets, and how long they take apart from its programs.
     pub fn summary(&self, syllabus: &Syllabus, lang: Lang) -> Option<Html> {
         let mut tasks = syllabus.rules(chunks::entry, &[]).tasks;
+        let count = tasks.len();
         tasks.retain(|task| !task.starts_with(workshop::ID));
         let minutes = tasks.iter().map(|task| self.minutes(task)).sum::<Option<u16>>().filter(|sum| *sum > 0)?;
-        let words = fill(LabStrings::of(lang).teach_workload, &[&tasks.len().to_string(), &minutes.to_string()]);
+        let words = fill(LabStrings::of(lang).teach_workload, &[&count.to_string(), &minutes.to_string()]);
         Some(html! { <p data-role="workload">{ words }</p> })
     }
 }

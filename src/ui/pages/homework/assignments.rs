@@ -7,28 +7,21 @@ use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::strings::{LabStrings, MoreStrings, Strings};
 use crate::ui::browser::prose::Prose;
-use crate::ui::browser::storage;
 use crate::ui::site::hand_in::Run;
+use crate::ui::site::passed;
 use crate::ui::site::progress::light;
 use workshop::{ID, LISTED, Listed};
 use yew::prelude::*;
 
-/// A prefix of storage keys. With an assignment's id, it holds a link to the last program that passed its check.
-const PASSED: &str = "workshop.passed.";
-
 /// The assignments that were passed, each with its program's link.
 pub fn passed() -> Vec<Solved> {
-    let solved = |listed: &Listed| {
-        let link = storage::get(&format!("{PASSED}{}", listed.id))?;
-        (!link.is_empty()).then(|| Solved { id: listed.id.to_owned(), link: Some(link) })
-    };
+    let solved = |listed: &Listed| Some(Solved { id: listed.id.to_owned(), link: Some(passed::link(listed.id)?) });
     LISTED.iter().filter_map(solved).collect()
 }
 
 /// Keeps the link of a passed assignment. False if the browser refuses.
 pub fn keep(solved: &Solved) -> bool {
-    let link = solved.link.as_deref().unwrap_or_default();
-    storage::set(&format!("{PASSED}{}", solved.id), link)
+    passed::keep(&solved.id, solved.link.as_deref())
 }
 
 /// The assignments that a course sets, or all if there is no course.

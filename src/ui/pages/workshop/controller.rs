@@ -8,7 +8,6 @@
 
 use super::debugger::{Tracing, View, Visit};
 use super::following::Following;
-use super::passed;
 use super::run_stage::{Moment, Start, first_broken};
 use super::work::Done;
 use super::worker_pool::{Check, NoThread, WorkerPool};
@@ -25,6 +24,7 @@ use crate::ui::browser::{python, storage, texts};
 use crate::ui::model::program_draft::ProgramDraft;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::{OpenedRun, cell};
+use crate::ui::site::passed;
 use ::python::Python;
 use std::rc::Rc;
 use web_sys::{Element, ScrollIntoViewOptions};

@@ -1,9 +1,10 @@
 //! The list of the assignments.
 
-use super::{TITLE, address, passed};
+use super::{TITLE, address};
 use crate::i18n::Lang;
 use crate::lessons;
 use crate::ui::model::route::LessonRoute;
+use crate::ui::site::passed;
 use crate::ui::site::tile::{self, Pictures, Tile, find_picture, pictures};
 use crate::ui::widgets::icons::{Sign, icon};
 use workshop::{LISTED, Listed};

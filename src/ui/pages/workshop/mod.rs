@@ -7,7 +7,6 @@ mod debugger;
 mod editor;
 mod following;
 mod list;
-mod passed;
 mod run_stage;
 mod verdict;
 mod view;
