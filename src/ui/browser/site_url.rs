@@ -81,12 +81,12 @@ pub(in crate::ui) fn packed_course() -> Option<String> {
     document()?.get_attribute("data-package")
 }
 
-/// The page's whole address, if it is in a frame of another origin's page.
+/// The page's whole address, if it is in a frame of another origin's page, and no package.
 pub(in crate::ui) fn framed_address() -> Option<String> {
     let window = window()?;
     // Only a page of the same origin may read an address.
     let is_foreign = window.top().ok()??.location().href().is_err();
-    window.location().href().ok().filter(|_| is_foreign)
+    window.location().href().ok().filter(|_| is_foreign && packed_course().is_none())
 }
 
 /// The URL of a lesson's generated page, without a hash. Link previews show the lesson's picture for it.

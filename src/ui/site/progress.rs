@@ -68,7 +68,7 @@ pub fn may_go(lang: Lang) -> Html {
 /// In another site's frame, warns that work may be lost, and offers a tab. Browsers give such a frame a storage of its
 /// own, which Safari deletes when it quits. A package keeps its work in the LMS.
 pub(in crate::ui) fn frame_warning(class: &'static str, lang: Lang) -> Html {
-    let Some(href) = site_url::framed_address().filter(|_| site_url::packed_course().is_none()) else {
+    let Some(href) = site_url::framed_address() else {
         return Html::default();
     };
     let strings = StorageStrings::of(lang);

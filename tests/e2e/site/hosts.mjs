@@ -335,5 +335,6 @@ export default {
     const course = `${visits.address}raft/#/course?l=raft&v=1`;
     await page.locator('iframe').evaluate((it, src) => (it.src = src), course);
     assert.equal(await away.getAttribute('href'), course);
+    assert.equal(await frame.locator('[data-lesson]').count(), 0, 'a course is not worked in a frame');
   },
 };

@@ -37,8 +37,8 @@ impl Drafts {
         self.all().filter(move |(other, _)| *other == level).map(|(_, choices)| choices)
     }
 
-    /// Gives each won level that has no draft the design that won it, or a solution if that design is unknown. A SCORM
-    /// package and a file of homework keep only the wins.
+    /// Gives each won level that has no draft the design that won it, or a solution if that design is unknown. An LMS
+    /// and a file of homework keep only the wins.
     pub fn with_won(mut self, won: &[Level], winner: impl Fn(Level) -> Option<Choices>) -> Self {
         for &level in won.iter().rev() {
             if self.all_of(level).next().is_none() {

@@ -29,7 +29,7 @@ use crate::homework::course::{Chosen, Trouble};
 use crate::homework::syllabus::Syllabus;
 use crate::i18n::{Lang, fill};
 use crate::lessons::{self, Entry};
-use crate::strings::{LabStrings, Strings};
+use crate::strings::{LabStrings, StorageStrings, Strings};
 use crate::ui::browser::chunks;
 use crate::ui::browser::documents::documents;
 use crate::ui::browser::storage::use_other_tabs;
@@ -41,7 +41,7 @@ use crate::ui::model::stories::is_offered;
 use crate::ui::site::hand_in::{HandIn, Run, instructions};
 use crate::ui::site::map::FURTHER;
 use crate::ui::site::map::{minutes, page_link};
-use crate::ui::site::progress::{frame_warning, solved_before};
+use crate::ui::site::progress::solved_before;
 use crate::ui::site::story_progress::{Resume, progress};
 use crate::ui::site::tile;
 use student_id::Identity;
@@ -157,6 +157,22 @@ fn course_page(
     // A SCORM package reports the score itself, so there is nothing to hand in.
     let has_solved =
         site_url::packed_course().is_none() && rules.tasks.iter().chain(rules.earlier_tasks.keys()).any(is_solved);
+    let hand_in = has_solved
+        .then(|| html! { <a class="btn btn--primary" href={format!("#/tasks?{query}")}>{ lab.course_hand_in }</a> });
+    // Browsers give another site's frame a storage of its own, which Safari deletes when it quits.
+    if let Some(href) = site_url::framed_address() {
+        let words = StorageStrings::of(lang);
+        return html! {
+            <>
+                <h1>{ title.to_owned() }</h1>
+                <p>{ words.framed }</p>
+                <p class="beside__row" data-role="framed">
+                    <a class="btn btn--primary" {href} target="_blank" rel="noopener">{ words.framed_leave }</a>
+                    { hand_in }
+                </p>
+            </>
+        };
+    }
     let entries = course.lessons.iter().filter_map(|chosen| {
         let entry = chunks::entry(&chosen.lesson)?;
         Some(lesson(chosen, entry, syllabus, words, (lang, on_hand_in)))
@@ -165,7 +181,6 @@ fn course_page(
         <>
             <h1>{ title.to_owned() }</h1>
             { instructions(strings, &query) }
-            { frame_warning("notice", lang) }
             if !lacking.is_empty() {
                 <p class="notice notice--bad" role="alert" data-role="lacking">
                     { fill(lab.course_lacks, &[&lacking.join(lab.comma)]) }
@@ -174,7 +189,7 @@ fn course_page(
             { words.notice() }
             if syllabus.key.is_some() { <Identity {lang} {on_id} /> }
             if syllabus.key.is_none() || enrolment::id().is_some() {
-                if has_solved { <p><a class="btn btn--primary" href={format!("#/tasks?{query}")}>{ lab.course_hand_in }</a></p> }
+                if let Some(hand_in) = hand_in { <p>{ hand_in }</p> }
                 { own_stories::in_course(syllabus, lang) }
                 if !course.lessons.is_empty() {
                     <Resume {lang} course={query.clone()} progress={progress()} on_change={Callback::noop()} />
