@@ -134,31 +134,34 @@ fn solved(submissions: &str) -> Vec<[String; 2]> {
 }
 
 #[test]
-fn a_quote_that_is_not_closed_costs_its_own_row_only() {
-    let link = solution("raft", "two-terms");
-    let file = format!(
-        "\"a,two-terms,{link}\nb,two-terms,{link}\n\"c, d\",two-terms,{link}\n\
-         e,two-terms,\"{link}\nf\",two-terms,{link}\ng,two-terms,{link}\n"
-    );
-    let rows = rows(&file);
-    let names: Vec<&str> = rows.iter().map(|row| &*row[NAME]).collect();
-    assert_eq!(names, ["a", "b", "c, d", "e", "f\"", "g"]);
-    for row in &rows {
-        let is_damaged = ["a", "e"].contains(&&*row[NAME]);
-        assert_eq!(row[SOLVED], if is_damaged { "no" } else { "yes" }, "{row:?}");
-        assert_eq!(row[WHY].contains("is not closed"), is_damaged, "{row:?}");
+fn a_stray_quote_costs_no_row_and_moves_no_link() {
+    // Each row has a run of its own, and one or two quotes stand anywhere between the cells.
+    let links = [5, 6, 7, 8].map(marks::run);
+    let cells =
+        Vec::from_iter(["a", "b", "c", "d"].iter().zip(&links).flat_map(|(name, link)| [name, "two-terms", link]));
+    let file = |opened: usize, closed: Option<usize>| {
+        let cell = |(at, cell): (usize, &&str)| {
+            let [open, close] = [at == opened, Some(at) == closed].map(|is_there| if is_there { "\"" } else { "" });
+            format!("{open}{cell}{close}{}", if at % 3 == 2 { '\n' } else { ',' })
+        };
+        cells.iter().enumerate().map(cell).collect::<String>()
+    };
+    let clean = rows(&file(usize::MAX, None));
+    for opened in 0..6 {
+        for closed in [None, Some(6), Some(7), Some(8)] {
+            for header in ["", "name,task,link\n"] {
+                let file = header.to_owned() + &file(opened, closed);
+                let found = Vec::from_iter(rows(&file).into_iter().map(|row| (row[NAME].clone(), row[DIGEST].clone())));
+                assert_eq!(
+                    found,
+                    Vec::from_iter(clean.iter().map(|row| (row[NAME].clone(), row[DIGEST].clone()))),
+                    "{file}"
+                );
+            }
+        }
     }
-}
-
-#[test]
-fn a_stray_closing_quote_does_not_hide_the_rows_before_it() {
-    let link = solution("raft", "two-terms");
-    let line = |name: &str| format!("{name},two-terms,{link}\n");
-    let file = line("\"a") + &line("b") + &line("c\"") + &line("d");
-    let expect = [["a", "no"], ["b", "yes"], ["c\"", "yes"], ["d", "yes"]];
-    assert_eq!(solved(&file), expect);
-    let whole = line("\"a\nb\"") + &line("c");
-    assert_eq!(solved(&whole), [["a\nb", "yes"], ["c", "yes"]]);
+    let link = &links[0];
+    assert_eq!(solved(&format!("\"a\nb\",two-terms,{link}\nc,two-terms,{link}")), [["a\nb", "yes"], ["c", "yes"]]);
 }
 
 #[test]

@@ -1,14 +1,11 @@
 //! A CSV file in which single cells can be replaced, while every other byte stays.
 
-use crate::intake::bounds::{self, Excess, Size};
-use crate::intake::rows::{ENDS, SEPARATORS, line_cells};
+use crate::intake::bounds::{Excess, Size};
+use crate::intake::rows::{ENDS, Record, records, separator};
 use crate::text::decode;
 use encoding_rs::{Encoding, UTF_16BE, UTF_16LE};
 use engine::i18n::{Lang, say};
 use std::collections::BTreeMap;
-
-/// How many lines are sampled to detect the separator.
-const SAMPLE_LINES: usize = 20;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Sheet {
@@ -45,14 +42,11 @@ impl Sheet {
     }
 
     fn parse(&mut self) -> Result<(), Excess> {
-        let (mut reader, mut size) = (csv::ReaderBuilder::new(), Size::default());
-        reader.has_headers(false).flexible(true).delimiter(self.separator as u8);
-        for record in reader.from_reader(self.text.as_bytes()).into_records().flatten() {
-            let mut cells = bounds::row(record.iter());
+        let mut size = Size::default();
+        for Record { mut cells, range } in records(&self.text, self.separator) {
             size.add(&mut cells)?;
-            if let Some(position) = record.position().filter(|_| !cells.is_empty()) {
-                let rest = self.text[position.byte() as usize..].trim_start_matches(ENDS);
-                self.starts.push(self.text.len() - rest.len());
+            if !cells.is_empty() {
+                self.starts.push(range.start);
                 self.records.push(cells);
             }
         }
@@ -120,16 +114,4 @@ impl Sheet {
             }
         }
     }
-}
-
-/// The separator that splits the most lines. A tie goes to the one that yields the most cells.
-fn separator(text: &str) -> char {
-    let score = |it: &char| {
-        let lines = text.split(ENDS).take(SAMPLE_LINES);
-        lines
-            .map(|line| line_cells(line, *it).len())
-            .filter(|count| *count > 1)
-            .fold((0, 0), |(split_lines, cells), count| (split_lines + 1, cells + count))
-    };
-    SEPARATORS.into_iter().rev().max_by_key(score).unwrap_or(',')
 }

@@ -19,8 +19,6 @@ use who::{Basis, Who};
 pub struct Row {
     /// Name, task and link, without the space around them.
     pub cells: [String; 3],
-    /// A quote is opened in it and not closed, so that the cells are a guess.
-    pub is_damaged: bool,
 }
 
 /// Somebody who handed something in.
@@ -183,7 +181,6 @@ pub(crate) struct RawHandIn {
     pub task: Option<String>,
     pub link: String,
     pub label: Label,
-    pub is_damaged: bool,
     pub program: Option<Result<String, String>>,
     pub source: Source,
 }
@@ -199,7 +196,6 @@ impl RawHandIn {
             task,
             link,
             label: Label::default(),
-            is_damaged: false,
             program: None,
             source,
         }

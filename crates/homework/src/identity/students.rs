@@ -81,7 +81,7 @@ impl Sorting<'_> {
                 program: raw.program,
                 label: raw.label,
                 names_task: raw.task.is_some(),
-                row: Row { cells: [raw.name, raw.task.unwrap_or_default(), raw.link], is_damaged: raw.is_damaged },
+                row: Row { cells: [raw.name, raw.task.unwrap_or_default(), raw.link] },
             });
         }
     }

@@ -1,22 +1,17 @@
 //! Tables that are written as text: with separators, or as JSON.
-//!
-//! A platform's export is well-formed CSV, and goes to the `csv` crate. A list of names, tasks and links may have been
-//! pasted together by hand, so it goes to the tolerant parser in `rows`.
 
-use super::bounds::{self, CELLS_MAX, Excess, ROWS_MAX, WRITTEN_CELLS_MAX, count};
+use super::bounds::{CELLS_MAX, Excess, ROWS_MAX, WRITTEN_CELLS_MAX, count};
 use super::header::Header;
 use super::links::{links, unwrapped};
-use super::rows::{ENDS, SEPARATORS, line_cells, next, separator};
+use super::rows::{ENDS, Record, SEPARATORS, line_cells, records, separator};
 use super::table::Table;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 
 /// How many lines are searched for the header.
 const HEADER_LINES_MAX: usize = 40;
-/// How many bytes are sampled to detect the separator, if there is no header.
-const SAMPLE_BYTES: usize = 256 << 10;
-/// The columns of name, task and link in a list without a header.
-const DEFAULT_COLUMNS: [usize; 3] = [0, 1, 2];
+/// The columns of a list: name, task and link.
+const LIST_WIDTH: usize = 3;
 
 /// Gives a table the rows of a text with separators, until it is too large.
 pub fn read(text: &str, table: &mut Table<'_>) {
@@ -25,56 +20,49 @@ pub fn read(text: &str, table: &mut Table<'_>) {
         return;
     }
     let text = unwrapped(text);
-    let (separator, columns) = match header_of(&text) {
-        // A header without name, task and link is that of a platform's export.
-        Some((at, separator, None)) => return table.rows(csv_rows(&text[at..], separator)),
-        Some((_, separator, Some(columns))) => (separator, columns),
-        None => (separator(&text[..text.floor_char_boundary(SAMPLE_BYTES)]), DEFAULT_COLUMNS),
-    };
-    let (mut rest, mut broken_start) = (&*text, String::new());
-    while !rest.is_empty() && !table.is_too_large() {
-        let (cells, after, is_damaged) = next(rest, separator, columns);
-        let line = &rest[..rest.len() - after.len()];
-        rest = after.trim_start_matches(ENDS);
+    let header = header_of(&text);
+    let separator = header.as_ref().map_or_else(|| separator(&text), |header| header.separator);
+    // What stands above the header of a platform's export is no work.
+    let text = &text[header.and_then(|header| header.export_from).unwrap_or(0)..];
+    let mut records = records(text, separator).peekable();
+    while let Some(Record { mut cells, range }) = records.next().filter(|_| !table.is_too_large()) {
         // A mail program may have broken the line within the address, or before it.
-        let is_broken = links(line).is_empty()
-            && (line.contains("#/") || line.contains("http") || line.trim_end().ends_with(separator));
-        let next_line = &rest[..rest.find(ENDS).unwrap_or(rest.len())];
-        let is_rest_of_address =
-            |line: &str| links(line).first().is_some_and(|it| it.address.start == 0) && !line.contains(separator);
-        if is_broken && is_rest_of_address(next_line) {
-            line.trim_end().clone_into(&mut broken_start);
-        } else if broken_start.is_empty() {
-            table.row(cells, is_damaged);
-        } else {
-            let (rejoined, is_damaged) = (std::mem::take(&mut broken_start) + line, false);
-            table.row(line_cells(&rejoined, separator), is_damaged);
+        let line = text[range].trim_end();
+        let is_broken =
+            (line.contains("#/") || line.contains("http") || line.ends_with(separator)) && links(line).is_empty();
+        let is_rest_of_address = |next: &Record| {
+            is_broken
+                && matches!(&next.cells[..], [cell] if links(cell).first().is_some_and(|it| it.address.start == 0))
+        };
+        if let Some(rest) = records.next_if(is_rest_of_address) {
+            cells = line_cells(&[line, &text[rest.range]].concat(), separator);
         }
+        table.row(cells);
     }
 }
 
-/// Parses well-formed CSV, in which a quoted cell may span many lines.
-fn csv_rows(text: &str, separator: char) -> impl Iterator<Item = Vec<String>> {
-    let mut reader = csv::ReaderBuilder::new();
-    reader.has_headers(false).flexible(true).delimiter(u8::try_from(separator).unwrap_or(b','));
-    let records = reader.from_reader(text.as_bytes()).into_records().flatten();
-    records.map(|record| bounds::row(record.iter().map(str::trim)))
+/// What the header of a text shows.
+struct Layout {
+    separator: char,
+    /// The header's byte offset, unless it has name, task and link.
+    export_from: Option<usize>,
 }
 
-/// The header's byte offset, its separator, and the columns of name, task and link if it has all three.
-fn header_of(text: &str) -> Option<(usize, char, Option<[usize; 3]>)> {
+fn header_of(text: &str) -> Option<Layout> {
     let (mut at, mut fallback) = (0, None);
     for line in text.split(ENDS).take(HEADER_LINES_MAX).take_while(|line| links(line).is_empty()) {
         // Reversed, so that the likeliest separator wins a tie in `max_by_key`.
-        let splits = SEPARATORS.into_iter().rev().map(|it| (it, line_cells(line, it)));
-        let (separator, cells) = splits.max_by_key(|(_, cells)| cells.len())?;
-        if let Some(header) = Header::of(&cells) {
-            return Some((at, separator, header.list()));
+        let splits = SEPARATORS.into_iter().rev().filter(|it| line.contains(*it)).map(|it| (it, line_cells(line, it)));
+        if let Some((separator, cells)) = splits.max_by_key(|(_, cells)| cells.len()) {
+            if let Some(header) = Header::of(&cells) {
+                return Some(Layout { separator, export_from: header.list().is_none().then_some(at) });
+            }
+            // A line of unknown titles is taken for the header if the rows below it all have its width.
+            let mut rows = records(&text[at..], separator).take(HEADER_LINES_MAX);
+            if fallback.is_none() && cells.len() > LIST_WIDTH && rows.all(|row| row.cells.len() == cells.len()) {
+                fallback = Some(Layout { separator, export_from: Some(at) });
+            }
         }
-        // A line of unknown titles is taken for the header if the rows below it all have its width.
-        let is_regular = || csv_rows(&text[at..], separator).take(HEADER_LINES_MAX).all(|row| row.len() == cells.len());
-        fallback =
-            fallback.or_else(|| (cells.len() > DEFAULT_COLUMNS.len() && is_regular()).then_some((at, separator, None)));
         at += line.len() + 1;
     }
     fallback

@@ -38,7 +38,7 @@ pub fn exported(file: &str, text: &str, lang: Lang) -> Result<Vec<Row>, String> 
         if cells[0].trim().is_empty() {
             file.clone_into(&mut cells[0]);
         }
-        Row { cells, is_damaged: false }
+        Row { cells }
     };
     Ok(all.into_iter().map(row).collect())
 }

@@ -108,7 +108,7 @@ pub(crate) fn read_table(markup: &str, table: &mut Table<'_>) -> bool {
         for row in sheet.split(ROW_BREAK) {
             let (outside, inside) = (row.split(CELL_BREAK).next().unwrap_or_default(), cells(row));
             table.prose(outside);
-            table.row(inside, false);
+            table.row(inside);
             if table.is_too_large() {
                 return true;
             }

@@ -8,7 +8,6 @@ use super::archive::{Archive, DEPTH_MAX, Refusal};
 use super::audit::Audit;
 use super::bounds::{Excess, ROWS_MAX};
 use super::lines::find_hand_ins;
-use super::rows::is_or_was_link;
 use super::table::Table;
 use super::{
     Intake, SkipKind, Skipped, Unread, delimited, formats, inbox, is_systems_own, links, mail, markup, programs,
@@ -18,6 +17,7 @@ use crate::hand_in::who::Who;
 use crate::hand_in::{Doubt, Note, RawHandIn, Row};
 use crate::text::{decode, guess_words};
 use engine::i18n::say;
+use kit::session::{LinkError, lesson_of};
 
 /// Where a file lies: its name, how deep it is packed, and whose it is by the mail or the receipt around it.
 #[derive(Copy, Clone)]
@@ -391,6 +391,12 @@ impl Intake<'_> {
         let words = say!(self.lang, "{path}: {why}", "{path}：{why}").replace(char::is_control, "");
         self.notes.push(Note { words, is_loss });
     }
+}
+
+/// Whether a cell holds a link to a run, whole or damaged.
+fn is_or_was_link(link: &str) -> bool {
+    let is_cut = link.split_once('.').is_some_and(|it| it.0.parse::<u32>().is_ok());
+    is_cut || link.contains("run=") || link.contains("?show=") || lesson_of(link) != Err(LinkError::Damaged)
 }
 
 /// Enough for the first lines, in a text that may be one line of megabytes.

@@ -14,6 +14,7 @@ use super::header::Header;
 use super::json_cell;
 use super::lines::{Tasks, find_hand_ins, find_hand_ins_after};
 use super::links::{links, unwrapped};
+use super::rows::ENDS;
 use crate::hand_in::columns::is_like_time;
 use crate::hand_in::label::{Label, Labeller};
 use crate::hand_in::who::Who;
@@ -37,24 +38,18 @@ const LIST_WIDTH: usize = LIST_COLUMNS.len();
 /// A text of this length is not taken for the names of attachments.
 const ATTACHMENTS_BYTES_MAX: usize = 512;
 
-struct BufferedRow {
-    cells: Vec<String>,
-    /// Whether a quote in the row is not closed.
-    is_damaged: bool,
-}
-
 /// Takes in a table row by row.
 pub struct Table<'a> {
     tasks: Tasks<'a>,
     chosen: Columns,
     lang: Lang,
     /// The rows of the present sheet. They are read once it has ended, so that a refusal is quick.
-    sheet: Vec<BufferedRow>,
+    sheet: Cells,
     /// If set, each sheet ends up here as it is, and is not searched for hand-ins.
     pub plain_sheets: Option<Vec<Cells>>,
     header: Option<Header>,
     /// The rows below the header.
-    pending: Vec<BufferedRow>,
+    pending: Cells,
     size: Size,
     /// The limit that it is past. It then takes no more rows.
     pub excess: Option<Excess>,
@@ -112,20 +107,20 @@ impl<'a> Table<'a> {
     /// Takes in rows until it is too large.
     pub fn rows(&mut self, mut rows: impl Iterator<Item = Vec<String>>) {
         while let Some(cells) = rows.next().filter(|_| !self.is_too_large()) {
-            self.row(cells, false);
+            self.row(cells);
         }
     }
 
-    /// Takes in the next row. It is damaged if a quote in it is not closed.
-    pub fn row(&mut self, mut cells: Vec<String>, is_damaged: bool) {
+    /// Takes in the next row.
+    pub fn row(&mut self, mut cells: Vec<String>) {
         self.excess = self.excess.or_else(|| self.size.add(&mut cells).err());
         if !cells.is_empty() && !self.is_too_large() {
-            self.sheet.push(BufferedRow { cells, is_damaged });
+            self.sheet.push(cells);
         }
     }
 
     /// Begins a new part at a header, or adds the row to the present one.
-    fn assign_to_part(&mut self, mut cells: Vec<String>, is_damaged: bool) {
+    fn assign_to_part(&mut self, mut cells: Vec<String>) {
         // A second header needs two known titles, since a lone cell such as "Student" is more likely an answer.
         let is_first_header = self.header.is_none();
         if let Some(header) = Header::of(&cells).filter(|it| is_first_header || it.known > 1) {
@@ -141,7 +136,7 @@ impl<'a> Table<'a> {
                 self.teachers_links.extend(links(&take(cell)).iter().map(|it| it.link.to_owned()));
             }
         }
-        self.pending.push(BufferedRow { cells, is_damaged });
+        self.pending.push(cells);
     }
 
     /// Takes in the text between two tables.
@@ -169,10 +164,10 @@ impl<'a> Table<'a> {
             return;
         }
         if let Some(sheets) = &mut self.plain_sheets {
-            return sheets.push(self.sheet.drain(..).map(|row| row.cells).collect());
+            return sheets.push(take(&mut self.sheet));
         }
-        for BufferedRow { cells, is_damaged } in take(&mut self.sheet) {
-            self.assign_to_part(cells, is_damaged);
+        for cells in take(&mut self.sheet) {
+            self.assign_to_part(cells);
         }
         self.end_part();
     }
@@ -181,8 +176,7 @@ impl<'a> Table<'a> {
     fn end_part(&mut self) {
         let (mut rows, mut header) = (take(&mut self.pending), self.header.take());
         if let (Some(header), None) = (&header, &self.author) {
-            let all =
-                [&header.titles[..]].into_iter().chain(rows.iter().take(COVER_ROWS_MAX).map(|row| &row.cells[..]));
+            let all = [&header.titles[..]].into_iter().chain(rows.iter().take(COVER_ROWS_MAX).map(Vec::as_slice));
             let may_lack_id = self.is_in_document && all.clone().filter(|row| has_link(row)).count() <= 1;
             self.author = cover::author(all, may_lack_id);
         }
@@ -191,8 +185,7 @@ impl<'a> Table<'a> {
         }
         let mut identifies_students = true;
         if let Some(header) = &mut header {
-            let linked: Vec<&[String]> =
-                rows.iter().map(|row| &row.cells[..]).filter(|cells| has_link(cells)).collect();
+            let linked: Vec<&[String]> = rows.iter().map(Vec::as_slice).filter(|cells| has_link(cells)).collect();
             let is_chosen = header.choose(&self.chosen);
             identifies_students = is_chosen
                 || header.is_plain_list() && header.titles.len() == LIST_WIDTH
@@ -204,9 +197,9 @@ impl<'a> Table<'a> {
             }
         }
         let first = self.raw_hand_ins.len();
-        for BufferedRow { cells, is_damaged } in rows {
+        for cells in rows {
             if self.raw_hand_ins.len() <= ROWS_MAX {
-                self.read_row(header.as_mut(), &cells, is_damaged, identifies_students);
+                self.read_row(header.as_mut(), &cells, identifies_students);
             }
         }
         // Unclear columns do not matter if they name nobody, and every link has a typed name.
@@ -240,36 +233,29 @@ impl<'a> Table<'a> {
     /// Guesses the header when no title is known, and removes it and all above it from `rows`. It is the first row
     /// above the first link that is about as wide as that link's row. A list of names, tasks and links needs none. If
     /// no row fits but the teacher chose columns, a blank header lets them be found by number.
-    fn unknown_header(&self, rows: &mut Vec<BufferedRow>) -> Option<Header> {
-        let first = rows.iter().position(|row| has_link(&row.cells))?;
-        let cells = &rows[first].cells;
+    fn unknown_header(&self, rows: &mut Cells) -> Option<Header> {
+        let first = rows.iter().position(|row| has_link(row))?;
+        let cells = &rows[first];
         let filled = |cells: &[String]| cells.iter().filter(|cell| !cell.is_empty()).count();
         let is_list = filled(cells) <= LIST_WIDTH
             && (self.read_list_row(None, cells).is_some() || self.read_unordered_row(cells).is_some());
-        let is_title = |row: &BufferedRow| {
+        let is_title = |row: &Vec<String>| {
             let width_tolerance = 1 + cells.len() / 2;
-            row.cells.len().abs_diff(cells.len()) <= width_tolerance && filled(&row.cells) >= filled(cells)
+            row.len().abs_diff(cells.len()) <= width_tolerance && filled(row) >= filled(cells)
         };
         let title = rows[..first].iter().position(is_title);
         // Under titles, three columns are a list only if one of them has tasks.
         let is_task = |cell: &String| self.tasks.named(cell, "").is_some();
-        let is_list = is_list
-            && (title.is_none() || filled(cells) < LIST_WIDTH || rows.iter().flat_map(|row| &row.cells).any(is_task));
+        let is_list = is_list && (title.is_none() || filled(cells) < LIST_WIDTH || rows.iter().flatten().any(is_task));
         match title {
             _ if is_list || filled(cells) < 2 => None,
-            Some(at) => rows.drain(..=at).next_back().map(|row| Header::titled(&row.cells)),
+            Some(at) => rows.drain(..=at).next_back().map(|row| Header::titled(&row)),
             None => (self.chosen != Columns::default()).then(|| Header::titled(&vec![String::new(); cells.len()])),
         }
     }
 
     /// Adds the hand-ins of one row. `identifies_students` says whether the header's columns identify the students.
-    fn read_row(
-        &mut self,
-        mut header: Option<&mut Header>,
-        cells: &[String],
-        is_damaged: bool,
-        identifies_students: bool,
-    ) {
+    fn read_row(&mut self, mut header: Option<&mut Header>, cells: &[String], identifies_students: bool) {
         let mut found = match self.read_list_row(header.as_deref(), cells) {
             Some(raw) => self.with_further_links(raw, cells),
             None => self.search_cells(header.as_deref(), cells),
@@ -291,7 +277,7 @@ impl<'a> Table<'a> {
             ..Source::default()
         };
         for raw in &mut found {
-            (raw.is_damaged, raw.source) = (is_damaged, source.clone());
+            raw.source = source.clone();
             // In a list the name is the one that the student typed.
             raw.who = who.clone().filter(|who| !is_list || who.has_id());
         }
@@ -333,6 +319,11 @@ impl<'a> Table<'a> {
     fn read_list_row(&self, header: Option<&Header>, cells: &[String]) -> Option<RawHandIn> {
         let columns = header.map_or(Some(LIST_COLUMNS), Header::list)?;
         let [name, task, link] = columns.map(|at| cells.get(at).map_or("", |cell| cell));
+        // After a quote that is not closed, a cell holds other students' lines.
+        let spans_lines = [name, task, link].iter().any(|cell| cell.contains(ENDS));
+        if spans_lines && cells.iter().filter(|cell| !links(cell).is_empty()).count() > 1 || !links(name).is_empty() {
+            return None;
+        }
         let is_like_task = task.is_empty() || task.contains(['-', '/']) && !task.contains(' ');
         let link = match &links(link)[..] {
             // Without a header, the second column of a form's answers may be anything.

@@ -77,7 +77,7 @@ fn sheets(archive: &Archive<'_>, table: &mut Table<'_>) -> Option<()> {
         while let Some(cell) = reader.next_cell_with_formula().ok()?.filter(|_| !table.is_too_large()) {
             let (at, column) = cell.pos;
             if std::mem::replace(&mut row, at) != at {
-                table.row(std::mem::take(&mut cells), false);
+                table.row(std::mem::take(&mut cells));
             }
             let text =
                 with_link(Data::from(cell.value).to_string(), hyperlinks.get(&cell.pos).or(cell.formula.as_ref()));
@@ -90,7 +90,7 @@ fn sheets(archive: &Archive<'_>, table: &mut Table<'_>) -> Option<()> {
             cells.resize(usize::try_from(column).ok()?.min(COLUMNS_MAX), String::new());
             cells.push(text.trim().to_owned());
         }
-        table.row(cells, false);
+        table.row(cells);
     }
     Some(())
 }

@@ -69,17 +69,8 @@ pub(crate) fn examined(
     lang: Lang,
 ) -> (Grade, Option<Box<Session>>) {
     let [name, task, link] = &row.cells;
-    let session = if row.is_damaged {
-        Err(say!(
-            lang,
-            "a quote in this row is not closed; mend the row and grade it again",
-            "这一行有引号没有成对；请改正后重新评分"
-        ))
-    } else {
-        open_run(link, find, lang)
-    };
     let mut grade = Grade { name: name.clone(), task: task.clone(), solved: false, why: String::new(), run: None };
-    let mut session = match session {
+    let mut session = match open_run(link, find, lang) {
         Ok(session) => session,
         Err(why) => return (Grade { why, ..grade }, None),
     };

@@ -10,7 +10,7 @@ use kit::session::words::link_value;
 impl AnswerSheet {
     /// The answers in a hand-in, if that is what it has.
     pub fn handed_in(hand_in: &HandIn) -> Option<Self> {
-        Self::of_link(link_value(&hand_in.row.cells[2])).filter(|_| !hand_in.row.is_damaged)
+        Self::of_link(link_value(&hand_in.row.cells[2]))
     }
 
     /// The result of that hand-in. `score` is `None` if this version lacks some of the quiz's questions.
