@@ -1,6 +1,5 @@
 //! ZIP files: archives, and the workbooks and documents that are made as one.
 
-use super::markup::with_targets;
 use crate::text::guessed_encoding;
 use engine::i18n::{Lang, say};
 use std::io::{Cursor, Read};
@@ -135,7 +134,7 @@ impl<'a> Archive<'a> {
         !self.word_parts("document").is_empty() || self.zip.index_for_name("content.xml").is_some()
     }
 
-    /// Its markup, with the notes after the text.
+    /// Its markup, with the notes after the text. Each part of a Word document follows the addresses of its links.
     pub fn document(&mut self, lang: Lang) -> Result<String, Refusal> {
         let parts = ["document", "footnotes", "endnotes"].map(|kind| self.word_parts(kind));
         if parts[0].is_empty() {
@@ -143,7 +142,7 @@ impl<'a> Archive<'a> {
         }
         let markup = |name: &String| {
             let relations = self.text(&format!("word/_rels/{name}.rels"), lang);
-            Ok(with_targets(&self.text(&format!("word/{name}"), lang)?, &relations.unwrap_or_default()))
+            Ok(relations.unwrap_or_default() + &self.text(&format!("word/{name}"), lang)?)
         };
         parts.iter().flatten().map(markup).collect()
     }

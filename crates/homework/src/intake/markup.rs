@@ -7,7 +7,7 @@ use super::bounds::{self, CELLS_MAX, Excess, TEXT_BYTES_MAX, WRITTEN_CELLS_MAX};
 use super::header::Header;
 use super::links::links;
 use super::table::Table;
-use html_escape::decode_html_entities;
+use super::tokens::{Tag, Token, tokens};
 use std::collections::BTreeMap;
 
 /// The elements that begin or end a line, in HTML and in the documents of Word and LibreOffice.
@@ -42,39 +42,10 @@ const CELL_BREAK: char = '\u{1f}';
 /// A repeated cell's text is copied only if it is shorter than this.
 const COPIED_BYTES_LIMIT: usize = 256;
 
-/// The name of the tag that a text begins with, after its `<`. An address in angle brackets is none.
-fn tag_name(inside: &str) -> Option<&str> {
-    let inside = inside.strip_prefix(['/', '!', '?']).unwrap_or(inside);
-    let end = inside.find(|it: char| !it.is_ascii_alphanumeric() && !matches!(it, ':' | '-'))?;
-    let (name, after) = inside.split_at(end);
-    let is_name = name.starts_with(|it: char| it.is_ascii_alphabetic()) && !name.ends_with(':');
-    (is_name && after.starts_with([' ', '\t', '\r', '\n', '/', '>'])).then_some(name)
-}
-
 /// Whether a text has tags that only markup has.
 pub(crate) fn is_markup(text: &str) -> bool {
-    let mut names = text.split('<').skip(1).filter_map(tag_name);
-    names.any(|name| name == "a" || LINES.iter().chain(&ROWS).any(|it| it.eq_ignore_ascii_case(name)))
-}
-
-fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
-    let value = tag.split_once(' ')?.1.split(' ').find_map(|it| it.strip_prefix(name)?.strip_prefix('='))?;
-    value.trim_start_matches(['"', '\'']).split(['"', '\'', ' ', '>']).next()
-}
-
-/// A document of Word with the addresses of its links, which it keeps in another file.
-pub(crate) fn with_targets(document: &str, relations: &str) -> String {
-    let relation = |tag| Some((attribute(tag, "Id")?, attribute(tag, "Target")?));
-    let targets: BTreeMap<&str, &str> = relations.split('<').filter_map(relation).collect();
-    let mut pieces = document.split("<w:hyperlink");
-    let mut text = pieces.next().unwrap_or_default().to_owned();
-    for piece in pieces {
-        let target = attribute(piece.split('>').next().unwrap_or(piece), "r:id").and_then(|id| targets.get(id));
-        // Bound the output, since many hyperlinks can refer to one long address.
-        let target = target.filter(|target| text.len() + target.len() < 4 * (document.len() + relations.len()));
-        text.extend(["<w:hyperlink href=\"", target.unwrap_or(&""), "\"", piece]);
-    }
-    text
+    let is_known = |name: &str| name == "a" || LINES.contains(&name) || ROWS.contains(&name);
+    text.contains('<') && tokens(text).any(|token| matches!(token, Token::Tag(tag) if is_known(&tag.name)))
 }
 
 /// The visible text of markup, with a line for each paragraph. A hyperlink to a run is replaced by its target.
@@ -117,6 +88,10 @@ pub(crate) fn read_table(markup: &str, table: &mut Table<'_>) -> bool {
     true
 }
 
+fn link_in(target: &str) -> Option<String> {
+    Some(links(target).into_iter().find(|it| it.is_whole)?.link.to_owned())
+}
+
 /// A hyperlink to a run whose closing tag has not been read yet.
 struct Anchor {
     /// The offset of its caption in the output.
@@ -126,9 +101,7 @@ struct Anchor {
 
 impl Anchor {
     fn of(target: &str, from: usize) -> Option<Self> {
-        let target = decode_html_entities(target);
-        let link = links(&target).into_iter().find(|it| it.is_whole)?.link.to_owned();
-        Some(Self { from, link })
+        Some(Self { from, link: link_in(target)? })
     }
 
     fn end(self, text: &mut String) {
@@ -157,6 +130,8 @@ struct Writer {
     /// Whether [`BREAKS`] stand before each table, row and cell.
     is_table: bool,
     anchor: Option<Anchor>,
+    /// The links that Word keeps in another file, by their relationships' IDs.
+    targets: BTreeMap<String, Option<String>>,
     cell: Option<Cell>,
     /// How many cells have begun.
     cells: usize,
@@ -171,14 +146,13 @@ struct Writer {
 
 impl Writer {
     fn of(markup: &str, is_table: bool) -> Self {
-        let (mut writer, mut rest) = (Self { is_table, ..Self::default() }, markup);
-        while writer.excess().is_none() {
-            let tag = rest.match_indices('<').find_map(|(at, _)| Some((at, tag_name(&rest[at + 1..])?)));
-            let tag = tag.and_then(|(at, name)| Some((at, at + rest[at..].find('>')?, name)));
-            writer.words(&decode_html_entities(&rest[..tag.map_or(rest.len(), |it| it.0)]));
-            let Some((start, end, name)) = tag else { break };
-            writer.tag(&rest[start..end], &name.to_ascii_lowercase());
-            rest = &rest[end + 1..];
+        let mut writer = Self { is_table, ..Self::default() };
+        for token in tokens(markup) {
+            match token {
+                _ if writer.excess().is_some() => break,
+                Token::Text(text) => writer.words(&text),
+                Token::Tag(tag) => writer.tag(&tag),
+            }
         }
         writer.end_anchor();
         writer.text = writer.text.replace('\u{a0}', " ");
@@ -186,11 +160,11 @@ impl Writer {
     }
 
     fn excess(&self) -> Option<Excess> {
-        match self {
-            _ if !self.is_table => None,
-            _ if self.cells > CELLS_MAX || self.repeated_cells > WRITTEN_CELLS_MAX => Some(Excess::Cells),
-            _ => (self.text.len() > TEXT_BYTES_MAX).then_some(Excess::Text),
+        if self.is_table && (self.cells > CELLS_MAX || self.repeated_cells > WRITTEN_CELLS_MAX) {
+            return Some(Excess::Cells);
         }
+        // Many hyperlinks can refer to one long address, so the file's size does not bound the text.
+        (self.text.len() > TEXT_BYTES_MAX).then_some(Excess::Text)
     }
 
     fn words(&mut self, words: &str) {
@@ -207,9 +181,9 @@ impl Writer {
         }
     }
 
-    fn tag(&mut self, tag: &str, name: &str) {
+    fn tag(&mut self, tag: &Tag) {
         let [table, row, cell] = if self.is_table { BREAKS } else { ['\n', '\n', '\t'] };
-        let (is_end, is_empty) = (tag.starts_with("</"), tag.ends_with('/'));
+        let (name, is_end, is_empty) = (&*tag.name, tag.is_end, tag.is_empty);
         let structures = [&ANCHORS[..], &CELLS, &ROWS, &TABLES, &LINES, &["w:fldchar"]];
         if self.anchor.is_some() && structures.iter().any(|all| all.contains(&name)) {
             self.end_anchor();
@@ -228,7 +202,15 @@ impl Writer {
                     self.end_cell(open, name);
                 }
             }
-            _ if ANCHORS.contains(&name) => self.anchor = Anchor::of(tag, here),
+            "relationship" => {
+                let id = tag.attribute("id").unwrap_or_default();
+                self.targets.insert(id.to_owned(), tag.attribute("target").and_then(link_in));
+            }
+            _ if ANCHORS.contains(&name) => {
+                let related = tag.attribute("r:id").and_then(|id| self.targets.get(id)?.clone());
+                let link = related.or_else(|| tag.attributes.iter().find_map(|(_, value)| link_in(value)));
+                self.anchor = link.map(|link| Anchor { from: here, link });
+            }
             "w:instrtext" => self.is_instruction = !is_end && !is_empty,
             "w:fldchar" => self.anchor = Anchor::of(&std::mem::take(&mut self.instruction), here),
             _ if ROWS.contains(&name) => self.text.push(row),
@@ -241,13 +223,13 @@ impl Writer {
         }
     }
 
-    fn begin_cell(&mut self, tag: &str, mark: char) {
-        let repeats = attribute(tag, "table:number-columns-repeated").or(attribute(tag, "colspan"));
+    fn begin_cell(&mut self, tag: &Tag, mark: char) {
+        let repeats = tag.attribute("table:number-columns-repeated").or(tag.attribute("colspan"));
         let repeats = repeats.filter(|_| self.is_table).and_then(|it| it.parse().ok());
         let from = self.text.len();
         self.text.push(mark);
         self.cells += 1;
-        let formula = tag.split_once("HYPERLINK").and_then(|it| Anchor::of(it.1, self.text.len()));
+        let formula = tag.attribute("table:formula").and_then(|formula| Anchor::of(formula, self.text.len()));
         self.cell = Some(Cell { from, repeats: repeats.unwrap_or(1).clamp(1, REPEATS_MAX), formula });
     }
 
@@ -271,6 +253,7 @@ mod tests {
         let markup = "<P class=\"a\">O&#39;Neil&nbsp;<b>A</b><wbr>b<br/>1 < 2 <https://example.org></p>";
         assert!(is_markup(markup));
         assert_eq!(shown(markup), "\nO'Neil Ab\n1 < 2 <https://example.org>\n");
+        assert_eq!(shown("<td title='a > b'>A<!-- <p>B --></td><td\ncolspan = 2>C"), "\tA\tC");
         assert!(!is_markup("Ada <ada@example.org>, <https://example.org>, <b"));
     }
 }

@@ -20,6 +20,7 @@ pub(crate) mod programs;
 mod reader;
 pub(crate) mod rows;
 mod table;
+mod tokens;
 mod workbook;
 
 pub use crate::hand_in::{Columns, Doubt, HandIn, Note, Pile, Remedy, Student};
