@@ -127,18 +127,29 @@ fn workbook(rows: &[&[&str]]) -> Vec<u8> {
 
 /// A workbook whose one sheet has this content.
 pub fn workbook_of(content: &str) -> Vec<u8> {
-    let sheet = format!("<worksheet>{content}</worksheet>");
+    workbook_with(&[("visible", content)])
+}
+
+/// A workbook with these sheets, each a state and a content.
+pub fn workbook_with(sheets: &[(&str, &str)]) -> Vec<u8> {
     let kinds = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
-    let to = |kind: &str, file: &str| {
-        format!("<Relationships><Relationship Id=\"a\" Type=\"{kinds}/{kind}\" Target=\"{file}\"/></Relationships>")
+    let to = |id: usize, kind: &str, file: &str| {
+        format!("<Relationship Id=\"r{id}\" Type=\"{kinds}/{kind}\" Target=\"{file}\"/>")
     };
-    let book = format!("<workbook xmlns:r=\"{kinds}\"><sheets><sheet name=\"A\" r:id=\"a\"/></sheets></workbook>");
-    zipped(&[
-        ("_rels/.rels", to("officeDocument", "xl/workbook.xml").as_bytes()),
-        ("xl/workbook.xml", book.as_bytes()),
-        ("xl/_rels/workbook.xml.rels", to("worksheet", "worksheets/a.xml").as_bytes()),
-        ("xl/worksheets/a.xml", sheet.as_bytes()),
-    ])
+    let (mut files, mut listed, mut relations) = (Vec::new(), String::new(), String::new());
+    for (id, (state, content)) in sheets.iter().enumerate() {
+        listed += &format!("<sheet name=\"S{id}\" state=\"{state}\" r:id=\"r{id}\"/>");
+        relations += &to(id, "worksheet", &format!("worksheets/{id}.xml"));
+        files.push((format!("xl/worksheets/{id}.xml"), format!("<worksheet>{content}</worksheet>")));
+    }
+    for (name, text) in [
+        ("_rels/.rels", format!("<Relationships>{}</Relationships>", to(0, "officeDocument", "xl/workbook.xml"))),
+        ("xl/workbook.xml", format!("<workbook xmlns:r=\"{kinds}\"><sheets>{listed}</sheets></workbook>")),
+        ("xl/_rels/workbook.xml.rels", format!("<Relationships>{relations}</Relationships>")),
+    ] {
+        files.push((name.to_owned(), text));
+    }
+    zipped(&Vec::from_iter(files.iter().map(|(name, text)| (&**name, text.as_bytes()))))
 }
 
 /// Checks who is found to have solved `two-terms`.

@@ -66,11 +66,11 @@ fn a_table_neither_merges_nor_invents_students() {
     // submission". The courses and tutors must not be taken for students.
     table("Zeit,Kurs,Wer,Abgabe\n1.10.,DS,ada_1,@1\n1.10.,OS,bo_2,@2\n1.10.,DS,cy_3,@3").assert_stops("--name-column");
     table("Tutor,Matr.,Abgabe\nMeier,70-01,@1\nMeier,70-02,@2\nKunz,70-03,@3").assert_stops("--name-column");
-    // A link without a name is not given to the student above it, even if her HTML cells span both rows.
+    // A link without a name is not given to the student above it, unless her HTML cells span both rows.
     table("Name,Student ID,Link\nAda,7001,@1\n,,@2\nBo,7002,@3").assert_stops("nothing says whose");
     let spanned =
         "<table><tr><th>Name<th>Student ID<th>Link<tr><td rowspan=2>Ada<td rowspan=2>7001<td>@1<tr><td>@2</table>";
-    table(spanned).assert_stops("nothing says whose");
+    table(spanned).totals("Ada 1");
 }
 
 /// A tutor forwards two students' mails, and the points go to the students. In the first case, the quoted senders have

@@ -2,7 +2,7 @@
 
 use super::downloads::Printed;
 use super::folder;
-use super::given::{workbook_of, zipped};
+use super::given::{workbook_of, workbook_with, zipped};
 use super::whose::{marks, with_links};
 
 const CLASS: &str = "Lea Okafor 1; Max Müller 0";
@@ -52,6 +52,36 @@ fn the_sheets_that_list_the_class_are_joined_and_others_left_out() {
     graded("sheets", "--roster", sections).totals(CLASS);
     let unclear = html(&[titles, lea]) + &html(&["Name|Email", "Tu Tor|tutor@example.org"]);
     graded("sheets", "--roster", unclear).assert_stderr("several of its sheets or tables may list the class");
+}
+
+#[test]
+fn a_cell_that_spans_rows_stands_in_each() {
+    for rows in [
+        "<tr><td rowspan=2>A</td><td>598000</td><td>Max Müller</td><td rowspan='2'>x</td></tr><tr><td>412349</td><td>Lea Okafor</td></tr>",
+        "<tr><td rowspan=0>A<td>598000<td>Max Müller<td>x<tr><td>412349<td>Lea Okafor<td>y",
+    ] {
+        let page = format!("<table><tr><th>Section<th>Student ID<th>Name<th>Room{rows}</table>");
+        assert_eq!(graded("rowspan", "--roster", page).totals(CLASS).rows[1][1], "412349");
+    }
+}
+
+#[test]
+fn a_hidden_sheet_is_no_part_of_the_list() {
+    let [_, titles, lea, max] = ROWS;
+    let last_year = ["Student ID|Name|Email", "1001|Old One|old@example.org"];
+    let sheet = |style, rows: &[&str]| {
+        let sheet = table(["table:table", "table:table-row", "table:table-cell"], rows);
+        sheet.replacen("<table:table>", &format!("<table:table table:style-name=\"{style}\">"), 1)
+    };
+    let styles = "<style:style style:name=\"ta2\"><style:table-properties table:display=\"false\"/></style:style>";
+    let ods = [styles, &sheet("ta2", &last_year), &sheet("ta1", &[titles, lea, max])].concat();
+    graded("hidden", "--roster", zipped(&[("content.xml", ods.as_bytes())])).totals(CLASS);
+    let cells = |rows: &[&str]| {
+        let cells = table(["sheetData", "row", "c"], rows);
+        cells.replace("<c>", "<c t=\"inlineStr\"><is><t>").replace("</c>", "</t></is></c>")
+    };
+    let xlsx = workbook_with(&[("hidden", &cells(&last_year)), ("visible", &cells(&[titles, lea, max]))]);
+    graded("hidden", "--roster", xlsx).totals(CLASS);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use super::header::Header;
 use super::links::links;
 use super::table::Table;
 use super::tokens::{Tag, Token, tokens};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The elements that begin or end a line, in HTML and in the documents of Word and LibreOffice.
 const LINES: [&str; 15] = [
@@ -50,7 +50,7 @@ pub(crate) fn is_markup(text: &str) -> bool {
 
 /// The visible text of markup, with a line for each paragraph. A hyperlink to a run is replaced by its target.
 pub fn shown(markup: &str) -> String {
-    Writer::of(markup, false).text
+    Writer::default().write(markup).text
 }
 
 /// Gives a table the rows of markup, if that has a table of hand-ins and is not merely laid out as one.
@@ -61,7 +61,8 @@ pub(crate) fn read_table(markup: &str, table: &mut Table<'_>) -> bool {
         table.excess = Some(Excess::Cells);
         return true;
     }
-    let writer = Writer::of(markup, true);
+    let writer =
+        Writer { is_table: true, skips_hidden: table.plain_sheets.is_some(), ..Writer::default() }.write(markup);
     table.excess = writer.excess();
     if table.is_too_large() {
         return true;
@@ -119,6 +120,10 @@ struct Cell {
     from: usize,
     /// For how many columns it stands.
     repeats: usize,
+    /// For how many further rows it stands.
+    rows_below: usize,
+    /// Whether each of its columns has its text, as in LibreOffice. In HTML only the first has.
+    is_copied: bool,
     /// The link in its formula, as in `HYPERLINK("…"; "run")`.
     formula: Option<Anchor>,
 }
@@ -133,6 +138,15 @@ struct Writer {
     /// The links that Word keeps in another file, by their relationships' IDs.
     targets: BTreeMap<String, Option<String>>,
     cell: Option<Cell>,
+    /// How many columns of the present row have ended.
+    column: usize,
+    /// By its column, each cell that spans rows, with how many it has yet to fill.
+    spanning: BTreeMap<usize, (String, usize)>,
+    /// Whether hidden sheets are left out. LibreOffice hides one by its style.
+    skips_hidden: bool,
+    last_style: String,
+    hidden_styles: BTreeSet<String>,
+    is_hidden: bool,
     /// How many cells have begun.
     cells: usize,
     /// How many cells have ended, counting each repetition.
@@ -145,18 +159,17 @@ struct Writer {
 }
 
 impl Writer {
-    fn of(markup: &str, is_table: bool) -> Self {
-        let mut writer = Self { is_table, ..Self::default() };
+    fn write(mut self, markup: &str) -> Self {
         for token in tokens(markup) {
             match token {
-                _ if writer.excess().is_some() => break,
-                Token::Text(text) => writer.words(&text),
-                Token::Tag(tag) => writer.tag(&tag),
+                _ if self.excess().is_some() => break,
+                Token::Text(text) => self.words(&text),
+                Token::Tag(tag) => self.tag(&tag),
             }
         }
-        writer.end_anchor();
-        writer.text = writer.text.replace('\u{a0}', " ");
-        writer
+        self.end_anchor();
+        self.text = self.text.replace('\u{a0}', " ");
+        self
     }
 
     fn excess(&self) -> Option<Excess> {
@@ -170,7 +183,7 @@ impl Writer {
     fn words(&mut self, words: &str) {
         if self.is_instruction {
             self.instruction += words;
-        } else if !self.is_comment {
+        } else if !self.is_comment && !self.is_hidden {
             self.text += words;
         }
     }
@@ -195,12 +208,17 @@ impl Writer {
             "w:deltext" => self.is_comment = !is_end && !is_empty,
             _ if self.is_comment => {}
             _ if CELLS.contains(&name) => {
+                self.end_cell();
                 if !is_end {
                     self.begin_cell(tag, cell);
                 }
-                if let Some(open) = self.cell.take_if(|_| is_end || is_empty) {
-                    self.end_cell(open, name);
+                if is_empty {
+                    self.end_cell();
                 }
+            }
+            "style:style" => tag.attribute("style:name").unwrap_or_default().clone_into(&mut self.last_style),
+            "style:table-properties" if tag.attribute("table:display") == Some("false") => {
+                self.hidden_styles.insert(self.last_style.clone());
             }
             "relationship" => {
                 let id = tag.attribute("id").unwrap_or_default();
@@ -213,8 +231,13 @@ impl Writer {
             }
             "w:instrtext" => self.is_instruction = !is_end && !is_empty,
             "w:fldchar" => self.anchor = Anchor::of(&std::mem::take(&mut self.instruction), here),
-            _ if ROWS.contains(&name) => self.text.push(row),
-            _ if TABLES.contains(&name) => self.text.push(table),
+            _ if ROWS.contains(&name) => self.end_row(row),
+            _ if TABLES.contains(&name) => {
+                self.end_row(table);
+                self.spanning.clear();
+                let style = tag.attribute("table:style-name").filter(|_| self.skips_hidden);
+                self.is_hidden = style.is_some_and(|style| self.hidden_styles.contains(style));
+            }
             "text:s" | "text:tab" | "w:tab" => self.text.push(' '),
             // A page may be laid out as a table, so its breaks count.
             _ if self.cell.is_some() && name.ends_with(":p") && !self.is_table => self.text.push(' '),
@@ -223,24 +246,54 @@ impl Writer {
         }
     }
 
+    /// Repeats the cells from above that stand at the present column.
+    fn carry_down(&mut self) {
+        while let Some((text, rows)) = self.spanning.get_mut(&self.column).filter(|(_, rows)| *rows > 0)
+            && self.text.len() <= TEXT_BYTES_MAX
+        {
+            self.text += text;
+            *rows -= 1;
+            self.column += 1;
+            self.repeated_cells += 1;
+        }
+    }
+
+    fn end_row(&mut self, mark: char) {
+        self.end_cell();
+        if self.column > 0 {
+            self.carry_down();
+        }
+        self.column = 0;
+        self.text.push(mark);
+    }
+
     fn begin_cell(&mut self, tag: &Tag, mark: char) {
-        let repeats = tag.attribute("table:number-columns-repeated").or(tag.attribute("colspan"));
-        let repeats = repeats.filter(|_| self.is_table).and_then(|it| it.parse().ok());
+        let count = |name| tag.attribute(name).filter(|_| self.is_table).and_then(|it| it.trim().parse::<usize>().ok());
+        let repeats = count("table:number-columns-repeated").or(count("colspan")).unwrap_or(1).clamp(1, REPEATS_MAX);
+        // In HTML, 0 spans all remaining rows.
+        let rows_below = count("rowspan").unwrap_or(1).wrapping_sub(1);
+        self.carry_down();
         let from = self.text.len();
         self.text.push(mark);
         self.cells += 1;
         let formula = tag.attribute("table:formula").and_then(|formula| Anchor::of(formula, self.text.len()));
-        self.cell = Some(Cell { from, repeats: repeats.unwrap_or(1).clamp(1, REPEATS_MAX), formula });
+        self.cell = Some(Cell { from, repeats, rows_below, is_copied: tag.name.starts_with("table:"), formula });
     }
 
-    fn end_cell(&mut self, Cell { from, repeats, formula }: Cell, name: &str) {
+    fn end_cell(&mut self) {
+        let Some(Cell { from, repeats, rows_below, is_copied, formula }) = self.cell.take() else { return };
         if let Some(formula) = formula.filter(|it| !self.text[from..].contains(&it.link)) {
             formula.end(&mut self.text);
         }
+        let (whole, blank) = (from..self.text.len(), from..from + 1);
+        let repeated = if is_copied && whole.len() < COPIED_BYTES_LIMIT { whole.clone() } else { blank };
+        (1..repeats).for_each(|_| self.text.extend_from_within(repeated.clone()));
+        for nth in (0..repeats).filter(|_| rows_below > 0) {
+            let text = &self.text[if nth == 0 { whole.clone() } else { repeated.clone() }];
+            self.spanning.insert(self.column + nth, (text.to_owned(), rows_below));
+        }
+        self.column += repeats;
         self.repeated_cells += repeats;
-        let is_copied = name.starts_with("table:") && self.text.len() - from < COPIED_BYTES_LIMIT;
-        let end = if is_copied { self.text.len() } else { from + 1 };
-        (1..repeats).for_each(|_| self.text.extend_from_within(from..end));
     }
 }
 

@@ -4,7 +4,7 @@ use super::archive::{Archive, Refusal};
 use super::bounds::{CELLS_MAX, COLUMNS_MAX, Excess, TEXT_BYTES_MAX, WRITTEN_CELLS_MAX, count};
 use super::links::links;
 use super::table::Table;
-use calamine::{Data, Reader, Xlsx};
+use calamine::{Data, Reader, SheetVisible, Xlsx};
 use engine::i18n::Lang;
 use std::collections::BTreeMap;
 
@@ -62,7 +62,10 @@ fn has_absurd_number(tag: &str) -> bool {
 fn sheets(archive: &Archive<'_>, table: &mut Table<'_>) -> Option<()> {
     let mut book = Xlsx::new(archive.zip.clone().into_inner()).ok()?;
     let mut bytes = 0;
-    for sheet in book.sheet_names() {
+    // A hidden sheet may list last year's class, but work in one is still work.
+    let is_list = table.plain_sheets.is_some();
+    let sheets = book.sheets_metadata().iter().filter(|it| !is_list || it.visible == SheetVisible::Visible);
+    for sheet in Vec::from_iter(sheets.map(|it| it.name.clone())) {
         let hyperlinks = book.hyperlinks_by_sheet_name(&sheet).unwrap_or_default().into_iter();
         let hyperlinks: BTreeMap<(u32, u32), String> = hyperlinks
             .map(|it| {
