@@ -279,6 +279,11 @@ fn each_forwarded_text_is_its_own_authors() {
         .totals("Ada 1; Bo 1");
     let above = "@1\n\nFrom: Prof X <x@example.org>\n\nThe sheet.";
     marks(with_links(&mail("From: Cy <cy@example.org>\nSubject: Fwd: sheet", above, &[])), &[]).totals("Cy 1");
+    // Outlook puts no quotes around a name with a comma.
+    let outlook = two.replace("Ada <", "Example, Ada <").replace("Bo [mailto:bo@", "Sample, Sam [mailto:sam2@");
+    let forwarded = with_links(&mail("From: tutor@example.org\nSubject: FW: homework", &outlook, &[]));
+    marks(forwarded, &["--roster", &csv_file("outlook-roster", CLASS)])
+        .totals("Ada Example 1; Sam Sample 0; Sam Sample 1; 伟 张 0");
     let own = |link| format!("From a Thu Oct  1 09:00:00 2026\nFrom: Ada <ada@example.org>\n\n{link}\n\n");
     marks(with_links(&(own("@1") + &own("@2"))), &[]).totals("Ada 1");
 }

@@ -138,7 +138,7 @@ fn each_of_several_mails_in_one_file_has_its_own_sender() {
         "\u{feff}From: <#@x.org>\nTo: t@x.org\nMIME-Version: 1.0\n\n$\n\n",
     ] {
         let both = mail.replace('#', "bo") + &mail.replace('#', "ada");
-        assert_eq!(rows(&[("a.txt", &both)], &class), "1 2", "{mail}");
+        assert_eq!(rows(&[("a.txt", &both)], &class), "2 1", "{mail}");
     }
     let reply = "From: <ada@x.org>\nTo: Tess\n\nFrom: Tess <t@x.org>\nSent: Monday\n\n$";
     assert_eq!(rows(&[("a.txt", reply)], &class), "1");

@@ -12,7 +12,7 @@ const SAME_ID: u32 = 60;
 const NEAR_ID: u32 = 30;
 const LACKS_WORK: u32 = 25;
 /// The least score for a suggestion that no clue names.
-const SCORE_MIN: u32 = 30;
+const SCORE_MIN: u32 = NEAR_ID + LACKS_WORK;
 /// In how many neighbouring characters a near ID may differ.
 const SLIP_CHARS_MAX: usize = 2;
 /// A registrar's prefix may have been left out of an ID that has at least this many characters.
@@ -78,8 +78,9 @@ impl Likeness {
             let by_name = names.iter().map(|name| name.likeness(*own_name)).max().unwrap_or(0);
             let pairs = ids.iter().flat_map(|id| own_ids.iter().map(move |own| (id, own)));
             let by_id = pairs.map(|(id, own)| id_likeness(id.as_bytes(), own.as_bytes())).max().unwrap_or(0);
-            if by_name + by_id >= SCORE_MIN || open.named.contains(&row) {
-                scores.push((by_name + by_id + if lacks_work(row) { LACKS_WORK } else { 0 }, row));
+            let score = by_name + by_id + if lacks_work(row) { LACKS_WORK } else { 0 };
+            if score >= SCORE_MIN || open.named.contains(&row) {
+                scores.push((score, row));
             }
         }
         scores.sort_by_key(|(score, _)| std::cmp::Reverse(*score));

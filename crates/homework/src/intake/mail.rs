@@ -1,15 +1,19 @@
 //! Saved mails and mailboxes: the author, the text and the attachments.
 //!
-//! The author is not always in `From:`. A mailing list may replace the sender, a colleague may forward students' mails,
-//! and one file may hold several mails. Each of these cases is detected, so that work is credited to its student.
+//! The author is not always in `From:`. A mailing list may replace the sender, and a text may quote other mails, as when a
+//! colleague forwards them or saves several into one file. Work is then credited to the author named above it.
 
 use super::links::links;
+use super::markup::{is_markup, shown};
 use crate::hand_in::who::{Basis, Who};
 use mailparse::{MailHeaderMap, ParsedMail, SingleInfo, addrparse, parse_mail};
-use std::borrow::Cow;
 
 /// Fields that programs write into a mail's header, and that a quotation of one leaves out.
 const TRANSPORT_FIELDS: [&str; 4] = ["MIME-Version:", "Content-Type:", "Received:", "Return-Path:"];
+/// How mail programs mark a forwarded mail, in lower case, and how they name the author of a quoted one.
+const FORWARD_PREFIXES: [&str; 6] = ["fw:", "fwd:", "wg:", "tr:", "rv:", "转发"];
+const FORWARD_BANNERS: [&str; 3] = ["forwarded message", "weitergeleitete nachricht", "转发的邮件"];
+const FROM_FIELDS: [&str; 4] = ["From", "Von", "De", "发件人"];
 /// How many lines of a header are searched for a field.
 const HEADER_LINES_MAX: usize = 1_000;
 
@@ -30,25 +34,14 @@ pub fn read(bytes: &[u8]) -> Option<(Option<Who>, Vec<Part>)> {
     let from = mail.headers.get_first_value("From")?;
     let mut parts = Vec::new();
     collect(&mail, &mut parts);
-    let sender = author_behind_list(&mail, &from).or_else(|| address(&from)).and_then(who);
-    if split_forwarded(&mail, sender.as_ref(), &mut parts).is_none()
-        && let [Part::Text(text)] = &parts[..]
-    {
-        // Mails that were saved as text have only the fields that a reader sees.
-        let header_fields = match has_field(bytes, &TRANSPORT_FIELDS) {
-            true => &TRANSPORT_FIELDS[..],
-            false => &[&TRANSPORT_FIELDS[..], &["Sent:", "Date:"]].concat(),
-        };
-        let to = mail.headers.get_first_value("To").unwrap_or_default();
-        // A byte order mark or a form feed may precede each of the concatenated mails.
-        parts = text_and_mails(&text.replace(['\u{feff}', '\u{c}'], ""), &to, header_fields);
-    }
+    let sender = author_behind_list(&mail, &from).map_or_else(|| author(&from), who);
+    let is_forward = split_quoted(&mail, sender.as_ref(), &mut parts);
     // The files of one forwarded mail are its author's, unless the sender hands in something too.
     let mut authors = parts.iter().filter_map(|part| if let Part::Quoted(who, _) = part { Some(who) } else { None });
     let has_own = parts.iter().any(|part| matches!(part, Part::Text(text) if !links(text).is_empty()));
-    let author = authors.next().filter(|_| authors.next().is_none() && !has_own).cloned();
+    let forwarded = authors.next().filter(|_| is_forward && authors.next().is_none() && !has_own).cloned();
     parts.extend(header_text(&mail, &parts));
-    Some((author.or(sender), parts))
+    Some((forwarded.or(sender), parts))
 }
 
 /// The subject or the header, if it has a link that the text lacks. A note that begins "From: Ada" looks like a header.
@@ -100,14 +93,6 @@ pub fn mailbox(bytes: &[u8]) -> Option<Vec<&[u8]>> {
     (!starts.is_empty()).then(|| starts.iter().zip(ends).map(|(start, end)| &bytes[start.1..end]).collect())
 }
 
-/// Old mail programs on the Mac end their lines with a carriage return alone.
-pub(crate) fn with_line_feeds(bytes: &[u8]) -> Cow<'_, [u8]> {
-    match (is_from_line(bytes) || is_field(bytes)) && !bytes.contains(&b'\n') {
-        true => bytes.iter().map(|it| if *it == b'\r' { b'\n' } else { *it }).collect(),
-        false => bytes.into(),
-    }
-}
-
 /// Without a byte order mark and empty lines at the start.
 fn trim_bom_and_space(bytes: &[u8]) -> &[u8] {
     bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes).trim_ascii_start()
@@ -131,51 +116,19 @@ fn has_field(bytes: &[u8], names: &[&str]) -> bool {
     is_field(bytes) && header.take(HEADER_LINES_MAX).any(is_named)
 }
 
-/// Splits a body into its own text and any mails appended to it. An appended mail's header has `From:` and one of
-/// `header_fields`. A header from the recipient `to` is only quoted in a reply, and starts no mail.
-fn text_and_mails(text: &str, to: &str, header_fields: &[&str]) -> Vec<Part> {
-    let is_quoted = |header: &str| {
-        let from = header.lines().find_map(|line| line.strip_prefix("From:"));
-        let from = from.unwrap_or_default().trim();
-        let name = from.split(['<', '[']).next().unwrap_or(from).trim();
-        address(from).is_some_and(|it| to.contains(&it.addr)) || name == to.trim()
-    };
-    let (mut starts, mut at, mut is_in_header) = (Vec::new(), 0, false);
-    for line in lines(text.as_bytes()) {
-        let rest = &text.as_bytes()[at..];
-        // A link before the header looks like a field, and is the earlier mail's.
-        let is_of_header = is_field(line) && links(&text[at..at + line.len()]).is_empty();
-        if is_of_header
-            && !is_in_header
-            && has_field(rest, &["From:"])
-            && has_field(rest, header_fields)
-            && !is_quoted(&text[at..])
-        {
-            starts.push(at);
-        }
-        is_in_header = is_of_header || is_in_header && matches!(line, [b' ' | b'\t', ..]);
-        at += line.len();
-    }
-    starts.push(text.len());
-    let mails = starts.windows(2).zip(2..);
-    let mails = mails.map(|(ends, number)| Part::File(format!("{number}.eml"), text[ends[0]..ends[1]].into()));
-    [Part::Text(text[..starts[0]].to_owned())].into_iter().chain(mails).collect()
-}
-
 /// Whether bytes begin with a field of a mail's header.
 fn is_field(bytes: &[u8]) -> bool {
     let end = bytes.iter().position(|it| !it.is_ascii_alphanumeric() && *it != b'-');
     end.is_some_and(|end| end > 0 && bytes[end] == b':')
 }
 
-/// `Ada Example <ada@example.org>`, also where a comma in the name has no quotes.
 fn address(text: &str) -> Option<SingleInfo> {
-    let plain = || {
-        let (name, addr) = text.trim().strip_suffix('>')?.split_once('<')?;
-        let addr = addr.split('<').next()?.to_owned();
-        Some(SingleInfo { display_name: Some(name.trim().trim_matches('"').to_owned()), addr })
-    };
-    plain().or_else(|| addrparse(text).ok()?.extract_single_info()).filter(|it| it.addr.contains('@'))
+    addrparse(text).ok()?.extract_single_info()
+}
+
+/// The author in the value of `From:`. What is no address, as Outlook writes it, is taken for a name.
+fn author(from: &str) -> Option<Who> {
+    address(from).map_or_else(|| Who::new(from, &[""; 0], Basis::Sender), who)
 }
 
 /// The author of a mail that a mailing list sent under its own address.
@@ -190,55 +143,45 @@ fn author_behind_list(mail: &ParsedMail<'_>, from: &str) -> Option<SingleInfo> {
     named.find(is_author).filter(|_| is_list && !is_own)
 }
 
-/// If the mail forwards others inline, splits its text at each quoted `From:` line, except those that name the
-/// recipient. `None` if it forwards nothing.
-fn split_forwarded(mail: &ParsedMail<'_>, sender: Option<&Who>, parts: &mut Vec<Part>) -> Option<()> {
-    let subject = mail.headers.get_first_value("Subject").unwrap_or_default().to_lowercase();
+/// Splits the text of a mail at each quoted `From:` line, except those that name the recipient. Returns whether the mail
+/// says that it forwards them.
+fn split_quoted(mail: &ParsedMail<'_>, sender: Option<&Who>, parts: &mut Vec<Part>) -> bool {
+    let Some(Part::Text(text)) = parts.first() else { return false };
+    let text = if is_markup(text) { shown(text) } else { text.clone() };
+    let field = |name| mail.headers.get_first_value(name).unwrap_or_default();
     // A gateway may have put "[EXT]" first.
-    let has_forward_prefix = |rest: &str| {
-        ["fw:", "fwd:", "wg:", "tr:", "rv:", "转发"].iter().any(|mark| rest.trim_start().starts_with(mark))
-    };
-    let Some(Part::Text(text)) = parts.first() else {
-        return None;
-    };
-    let text = super::markup::shown(text);
-    let is_forward_banner = |line: &str| {
-        ["forwarded message", "weitergeleitete nachricht", "转发的邮件"]
-            .iter()
-            .any(|words| line.to_lowercase().contains(words))
-    };
-    (subject.split(']').any(has_forward_prefix) || text.lines().any(is_forward_banner)).then_some(())?;
-    let to = mail.headers.get_first_value("To").unwrap_or_default();
-    let author = |line: &str, next: &str| {
-        let (key, value) = line.trim_start_matches(['>', ' ', '*']).split_once([':', '：'])?;
+    let has_prefix = |rest: &str| FORWARD_PREFIXES.iter().any(|mark| rest.trim_start().starts_with(mark));
+    let is_forward = field("Subject").to_lowercase().split(']').any(has_prefix)
+        || FORWARD_BANNERS.iter().any(|words| text.to_lowercase().contains(words));
+    // A reply quotes the teacher after `>`, and the student's answer may follow that.
+    let before_field = if is_forward { &['>', ' ', '*', '\u{feff}', '\u{c}'][..] } else { &['\u{feff}', '\u{c}'] };
+    let to = field("To");
+    let quoted_author = |line: &str, next: &str| {
+        let (key, value) = line.trim_start_matches(before_field).split_once([':', '：'])?;
+        let is_in_header = next.split_once([':', '：']).is_some() && links(next).is_empty();
         let value = value.trim_start_matches('*').replace("[mailto:", "<").replace(']', ">");
-        let is_from = ["From", "Von", "De", "发件人"].contains(&key.trim());
-        // Within one organisation, Outlook leaves the address out.
-        let is_dated = ["Sent:", "Date:", "Gesendet:", "发送时间"]
-            .iter()
-            .any(|key| next.trim_start_matches(['>', ' ', '*']).starts_with(key));
-        let mut author = match address(&value) {
-            _ if !is_from => return None,
-            Some(address) => who(Some(address).filter(|it| !to.contains(&it.addr))?)?,
-            None if is_dated && !to.contains(value.trim()) => {
-                return Who::new(&value, &[""; 0], Basis::Sender);
-            }
-            None => return None,
+        let is_from = FROM_FIELDS.contains(&key.trim()) && (is_in_header || is_forward && value.contains('@'));
+        let mut author = is_from.then(|| author(&value))??;
+        let is_recipient = match author.ids.first() {
+            Some(address) => to.to_lowercase().contains(address) || to.trim() == author.name,
+            None => to.split(['<', ';']).any(|name| name.trim().trim_matches('"') == author.name),
         };
         // A student may forward the sheet with a solution attached. A roster then has the sender, and not the author.
-        author.ids.extend(sender.iter().flat_map(|sender| sender.ids.clone()));
-        Some(author)
+        if let Some(sender) = sender.filter(|_| author.has_id()) {
+            author.ids.extend_from_slice(&sender.ids);
+        }
+        (!is_recipient).then_some(author)
     };
     let mut split = vec![Part::Text(String::new())];
     for (line, next) in text.lines().zip(text.lines().skip(1).chain([""])) {
-        match (author(line, next), split.last_mut()) {
+        match (quoted_author(line, next), split.last_mut()) {
             (Some(author), _) => split.push(Part::Quoted(author, String::new())),
             (None, Some(Part::Text(text) | Part::Quoted(_, text))) => text.extend([line, "\n"]),
             (None, _) => {}
         }
     }
     parts.splice(..1, split);
-    Some(())
+    is_forward
 }
 
 /// A text that names no character set is UTF-8 if it can be.

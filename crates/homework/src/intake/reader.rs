@@ -91,14 +91,13 @@ impl Intake<'_> {
         if let Some(why) = formats::refusal(bytes, lang) {
             return self.skip(location, &why, SkipKind::Unread);
         }
-        let with_line_feeds = mail::with_line_feeds(bytes);
-        if let Some(mails) = mail::mailbox(&with_line_feeds) {
+        if let Some(mails) = mail::mailbox(bytes) {
             for (number, one) in (1..).zip(mails) {
                 self.inner(location, &format!("{number}.eml"), one)?;
             }
             return Ok(());
         }
-        if let Some((sender, parts)) = mail::read(&with_line_feeds) {
+        if let Some((sender, parts)) = mail::read(bytes) {
             return self.mail(Location { who: sender.as_ref().or(location.who), ..location }, parts);
         }
         let Some(decoded) = decode(bytes).unless_binary() else {
