@@ -108,6 +108,9 @@ pub(super) fn open_lines(open: &OpenSubmission) -> Vec<String> {
     let mut add = |case: String, answer: String| {
         lines.push(say!("  {case}: --same-student {answer}", "  {case}：--same-student {answer}"))
     };
+    if let Some(answer) = &open.as_one_student {
+        add(say!("if all who give that ID are one student", "如果填写这个学号的都是同一名学生"), answer.clone());
+    }
     for student in &open.suggestions {
         let name = &student.name;
         if open.has_foreign_seeds_for(student) {
@@ -126,8 +129,8 @@ pub(super) fn open_lines(open: &OpenSubmission) -> Vec<String> {
     if !open.is_assigned {
         add(say!("if it is not from this class", "如果不是本班的作业"), open.as_nobodys());
         lines.push(say!(
-            "  for any other student, write their ID in place of `none`",
-            "  如果是其他学生的，请把 `none` 换成该生的学号"
+            "  for any other student, write their ID in place of `none`; for a group, join the IDs with +",
+            "  如果是其他学生的，请把 `none` 换成该生的学号；小组作业请用 + 连接各成员的学号"
         ));
     }
     lines
@@ -135,11 +138,11 @@ pub(super) fn open_lines(open: &OpenSubmission) -> Vec<String> {
 
 /// A warning for each of these answers that has settled nothing.
 pub(super) fn unused_answers(answers: &[String], marks: &Marks) -> Vec<String> {
-    let unused = answers.iter().filter(|answer| marks.settled.iter().all(|it| it.answer != **answer));
+    let unused = answers.iter().filter(|answer| !marks.used_answers.contains(*answer));
     let words = |answer| {
         say!(
-            "`{answer}` of --same-student settles nothing: no open submission has that label, or no single student that ID or name",
-            "--same-student 的 `{answer}` 没有起作用：没有哪份待定的作业使用这个标签，或者这个学号或姓名对应的不是唯一一名学生"
+            "`{answer}` of --same-student settles nothing: no open submission has that label, no single student has that ID or name, or another answer has the label too",
+            "--same-student 的 `{answer}` 没有起作用：没有哪份待定的作业使用这个标签，或者这个学号或姓名对应的不是唯一一名学生，或者另一条回答也用了这个标签"
         )
     };
     unused.map(words).collect()

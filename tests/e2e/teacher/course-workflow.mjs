@@ -84,7 +84,8 @@ export default {
     await page.fill('[data-role=id]', 's1');
     await page.getByRole('button', { name: 'Begin' }).click();
     await student.follow(`#/tasks?${query}`);
-    const file = { netsplit: 'homework', version: 1, name: 'Ada', solved: { workshop: { election: '2.AAAA' } } };
+    // A program is imported unchecked, and a link of another version unread.
+    const file = { netsplit: 'homework', version: 1, name: 'Ada', solved: { workshop: { election: '99.AAAA' } } };
     await page.setInputFiles('[data-role=import]', await written('homework.json', JSON.stringify(file)));
     await page.locator('.task--solved[data-assignment=election]').waitFor({ state: 'attached' });
     assert.deepEqual([await solvedUnder('s2'), await solvedUnder('S1')], [0, 1]);
@@ -134,7 +135,7 @@ export default {
     }));
     const worksheet = await written('worksheet.csv', WORKSHEET.replaceAll('#', ''));
     const expected = WORKSHEET.replace('#', '5.00').replace('#', '0.00');
-    assert.equal(printed('grade', download, '--course', course, '--into', worksheet).stdout, expected);
+    assert.equal(printed('grade', download, '--course', course, '--into', worksheet, '--same-student', 'bo-sample-7002-s1=7002:copied').stdout, expected);
 
     // The teacher grades on another computer.
     const { page } = copier;
@@ -153,6 +154,9 @@ export default {
     // The hand-ins and their course outlast a look at another view.
     for (const view of ['courses', 'grade']) await toView(page, view);
     await page.locator('[data-role=gradebook]').setInputFiles(worksheet);
+    await page.getByText('That student handed in the same run.').waitFor();
+    await page.getByRole('button', { name: 'Bo Sample (s2@example.org)' }).click();
+    await page.getByRole('button', { name: 'Copied: no points' }).click();
     await page.getByText('Handed in nothing: Cy Sample').waitFor();
     assert.equal(String(await saved(page, 'save-gradebook')), expected);
     assert.match(String(await saved(page, 'save-marks')), /^\ufeffname,id,.*\nBo Sample,7002,0,,0,.*same run as 张三.*\nCy Sample,7003,,,0,nothing/);
@@ -207,7 +211,7 @@ export default {
     await page.locator('[data-role=runs]').fill('20');
     await page.locator('[data-role=files]').setInputFiles(download);
     await page.locator('[data-role=conditions]', { hasText: 'seeds 100..120' }).waitFor();
-    assert.equal(String(await saved(page, 'save-marks')), '\ufeffname,id,workshop/exactly-once,total,notes\nAda,7001,1,1,\nBo,7002,0,0,\n');
+    assert.match(String(await saved(page, 'save-marks')), /^\ufeffname,id,workshop\/exactly-once,total,notes\nAda,7001,1,1,\nBo,7002,0,0,.*fails in run 1.*\n$/);
     await page.getByText('Every hand-in').click();
     const rows = printed('grade', download, '--course', course, '--seeds', '100..120').stdout;
     assert.equal(String(await saved(page, 'save-grades')), `\ufeff${rows}`);

@@ -98,7 +98,7 @@ export default {
     await page.getByText('Do without class.csv').waitFor();
     assert.equal(await totals(), '1,1,1,1,1,1');
     await page.getByText('Your answers: 5').click();
-    await page.getByRole('button', { name: 'Undo: Lea Okafor' }).click();
+    await page.getByRole('button', { name: /^Undo: .*Lea Okafor/ }).click();
     await card('Lea').waitFor();
     await grade(page, await written('lines.txt', lines));
     assert.equal(await page.locator('[data-role=drop-list], [data-role=answers]').count(), 0, 'clearing forgets the choices');
@@ -122,11 +122,11 @@ export default {
     await page.locator('[data-role=use-columns]').click();
     assert.deepEqual(await names(), ['Sam (a7001)', 'Sam (a7002)']);
     await grade(page, namesakes);
-    await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', 'Sam One,a7001\nSam Two,a7002\n'));
+    await page.locator('[data-role=roster]').setInputFiles(await written('class.csv', 'Sam,a7001\nSam,a7002\nTom,a7003\n'));
     await page.locator('[data-role=drop-list]').waitFor();
     await page.locator('[data-role=roster]').setInputFiles(await written('class.pdf', '%PDF-1.4'));
     await page.getByRole('alert').filter({ hasText: 'class.pdf' }).waitFor();
     assert.equal(await page.textContent('[data-role=drop-list]'), 'Do without class.csv');
-    assert.deepEqual(await names(), ['Sam One', 'Sam Two']);
+    assert.deepEqual(await names(), ['Sam (a7001)', 'Sam (a7002)', 'Tom']);
   },
 };

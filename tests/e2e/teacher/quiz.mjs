@@ -93,12 +93,7 @@ export default {
     assert.doesNotMatch(fetched, /raft-practice/, 'the thread has graded, and not the page');
     const again = await written('again.txt', `${line.replace('Ada (s1)', 'Ada L (s1)')}\n`);
     await page.locator('[data-role=grading] input[type=file]').first().setInputFiles(again);
-    // The ID s1 stands beside two names, and each of the two submissions is asked about.
-    for (const count of [2, 1]) {
-      await page.getByRole('heading', { name: `Whose work is this? (${count})` }).waitFor();
-      await page.getByRole('button', { name: 'Ada (s1)', exact: true }).first().click();
-      await page.locator('[data-role=mistyped-id]').click();
-    }
+    await page.locator('[data-role=one-student]').first().click();
     await page.locator('[data-role=doubts]').waitFor({ state: 'detached' });
     assert.deepEqual(await page.locator('.marks__total').allTextContents(), ['1', '0']);
     assert.ok(await page.evaluate(() => !globalThis.dispatchEvent(new Event('beforeunload', { cancelable: true }))), 'a reload asks first');

@@ -164,7 +164,7 @@ fn with_own_seeds_only_a_students_own_runs_count() {
     // Bo's lines name Ada, so the teacher is asked. Cy's lines are made from Ada's.
     let (args, class) = (["-", "--course", OWN_SEEDS_COURSE, "--marks"], download(&texts[..4]));
     Printed::grade(&args, &class)
-        .totals_with_doubt("Ada ; Bo ; Cy 0; Di 0", "the seeds of Ada (s1), who handed in the same run")
+        .totals_with_doubt("Ada ; Bo ; Cy 0; Di 0", "the seeds of Ada (s1). That student handed in the same run")
         .assert_stderr("if Bo (7002) copied them: --same-student bo-7002-ada-s1=7002:copied\n");
     let answer = ["--same-student", "bo-7002-ada-s1=7002:copied"];
     let (found, _) = marks(&[&args[1..], &answer].concat(), &class);
@@ -210,7 +210,7 @@ fn one_student_under_two_names_blocks_nobody_and_is_joined_on_request() {
     for course in [OWN_SEEDS_COURSE, COURSE] {
         let graded =
             |more: &[&str]| Printed::grade(&[&["-", "--course", course, "--marks"], more].concat(), class.as_bytes());
-        graded(&[]).totals_with_doubt("Ada (s1) 1; Finn (S6) ; Finn Tabs (s6) ", "stands beside several names");
+        graded(&[]).totals_with_doubt("Ada (s1) 1; Finn (S6) ; Finn Tabs (s6) ", "one student: --same-student s6\n");
         graded(&["--same-student", "S6"]).totals("Ada (s1) 1; Finn Tabs (s6) 1");
     }
     let table = format!("Name,Student ID,Link\nFinn,s6,?run={}\nJo,s6,?run={}\n", run(5), run(6));

@@ -28,6 +28,9 @@ fn spelling_does_not_matter() {
         ("\"LAU, WINGYAN\",612-977-024", "Kit Lau (612977024)"),
         ("Lea Okafor,412349", "Lea Okafor (00 412 349)"),
         ("Lea Okafor,412349", "Lea"),
+        ("Zoe Jane Okafor,412349", "Zoe Okafor (412349)"),
+        ("Zoe Okafor,412349", "Zoe Jane Okafor (412349)"),
+        ("Lea Okafor,412349\n\"Okafor, Lea J.\",412349", "Lea Okafor (412349)"),
         ("张三,2023010101", "张三2023010101"),
         ("Lea Okafor,412349\nLea Okafor,412349", "Lea Okafor (412349)"),
     ] {
@@ -110,6 +113,7 @@ fn an_account_decides_against_a_name_of_nobody_and_not_against_a_classmates() {
         marks(zip_of(&[lea, ("Zoe Zed_7002_assignsubmission_file/a.txt", "@2")]), &["--roster", &roster])
     };
     graded("Lulu (412394)").totals("Jan Roe 0; Lea Okafor 1; Zoe Zed 1");
+    graded("Jan").totals_with_doubt("Jan Roe ; Lea Okafor ; Zoe Zed 1", "names different students");
     graded("Lea Okafor (598000)").totals_with_doubt("Jan Roe ; Lea Okafor ; Zoe Zed 1", "names different students");
 }
 
@@ -127,4 +131,41 @@ fn without_a_list_other_accents_make_another_student_only_on_both_sides() {
         |one: &str, other: &str| marks(with_links(&format!("{one},raft/two-terms,@1\n{other},raft/two-terms,@2")), &[]);
     graded("José García", "GARCIA JOSE").totals("José García 1");
     graded("Lê An", "Lệ An").totals("Lê An 1; Lệ An 1");
+}
+
+#[test]
+fn each_row_and_each_mail_is_asked_about_by_itself() {
+    let roster = csv_file("own-labels", "Name,Student ID\nWei Zhang,101\nWei Zhang,102\n");
+    let mail = |link| format!("From: Tutor <t@example.org>\nSubject: Fwd: homework\n\n{link}");
+    let form = with_links("Name,Your link\nWei Zhang,@1\nWei Zhang,@2").into_bytes();
+    let dated =
+        with_links("Time,Name,Task,Link\n9:00,Wei Zhang,two-terms,@1\n9:01,Wei Zhang,raft/two-terms,@2").into_bytes();
+    for work in [form, dated, zip_of(&[("1.eml", &mail("@1")), ("2.eml", &mail("@2"))])] {
+        let asked = marks(&work, &["--roster", &roster]);
+        let labels = Vec::from_iter(offered(&asked).into_iter().filter_map(|it| it.strip_suffix("=none")));
+        let answers = [format!("--same-student={}=101", labels[0]), format!("--same-student={}=102", labels[1])];
+        marks(&work, &["--roster", &roster, &answers[0], &answers[1]]).totals("Wei Zhang 1; Wei Zhang 1");
+        let contrary = answers[0].replace("=101", "=102");
+        marks(&work, &["--roster", &roster, &answers[0], &contrary]).assert_stops("another answer has the label too");
+    }
+}
+
+#[test]
+fn without_a_list_one_address_beside_two_names_is_a_question_and_late_work_joins_its_student() {
+    let form = |rows: &str| marks(with_links(&format!("Email,Name,Student ID,Your link\n{rows}")), &[]);
+    form("n@example.org,Nora Vance,101,@1\nn@example.org,Omar Reyes,102,@2").assert_stops("beside several names");
+    form("n@example.org,Nora Vance,101,@1\nnora@example.com,Nora Vance,101,@2").totals("Nora Vance (n@example.org) 1");
+    let late =
+        [("Nora Vance_7001_assignsubmission_file/a.txt", "@1"), ("late.txt", "Nora Vance (101),raft/two-terms,@2")];
+    marks(zip_of(&late), &[]).totals("Nora Vance 1");
+}
+
+#[test]
+fn a_members_name_in_two_spellings_leaves_a_folder_the_groups() {
+    let roster = csv_file(
+        "two-spellings",
+        "Name,Student ID,Group\nNora Vance,101,Team A\nOmar Reyes,102,Team A\nKit Lau,103,Team B\n",
+    );
+    let files = [("Team A/a.txt", "Nora Vance (101),@1"), ("Team A/b.txt", "Vance Nora,@2"), ("Team B/a.txt", "@3")];
+    marks(zip_of(&files), &["--roster", &roster]).totals("Kit Lau 1; Nora Vance 1; Omar Reyes 1");
 }

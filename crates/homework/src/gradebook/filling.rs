@@ -1,7 +1,6 @@
 //! Writes the grades into a gradebook's column.
 
 use super::{Gradebook, Scale};
-use crate::identity::listed::Listed;
 use crate::marks::{Mark, Marks};
 use engine::i18n::{Lang, say};
 use std::collections::BTreeMap;
@@ -12,19 +11,13 @@ const EXCUSED: &str = "ex|excused|exempt|exempted|entschuldigt|befreit|免修|�
 const AWAITED: [&str; 2] = ["Needs Grading", "In Progress"];
 
 impl Gradebook {
-    /// The gradebook as CSV in UTF-8, with the totals in this column, scaled to its maximum if it has one. Every
-    /// other cell stays, and so does that of a student who handed in nothing or is excused.
-    pub fn filled(&self, column: usize, marks: &Marks, scale: &Scale) -> String {
-        format!("\u{feff}{}", self.filled_text(column, marks, scale))
-    }
-
-    /// Like [`Self::filled`], but in the file's original encoding, so that only the grades' bytes change.
+    /// The gradebook with the scaled totals in this column. Every other byte stays, and so does the cell of a student who
+    /// handed in nothing or is excused.
     pub fn filled_file(&self, column: usize, marks: &Marks, scale: &Scale) -> Vec<u8> {
         self.sheet.encoded(&self.filled_text(column, marks, scale))
     }
 
-    /// Warnings for the teacher: one for each graded student whose cell already holds text, and one for each student
-    /// who was matched to the roster by a merely similar name.
+    /// A warning for each graded student whose cell already holds text.
     pub fn cautions(&self, column: usize, marks: &Marks, scale: &Scale, lang: Lang) -> Vec<String> {
         let caution = |mark: &Mark| {
             let ((_, cell), grade) = self.cells(mark, column).next().zip(scale.grade(mark, marks))?;
@@ -43,16 +36,7 @@ impl Gradebook {
                 ),
             })
         };
-        let name_warning = |listed: &Listed| {
-            let (name, other) = (&listed.name, listed.taken_for.as_ref()?);
-            Some(say!(
-                lang,
-                "{name:?} in the gradebook is taken to be {other:?} in the roster",
-                "成绩册中的 {name:?} 已视为名单中的 {other:?}"
-            ))
-        };
-        let name_warnings = self.students.iter().filter_map(name_warning);
-        marks.marks.iter().filter_map(caution).chain(name_warnings).collect()
+        marks.marks.iter().filter_map(caution).collect()
     }
 
     fn filled_text(&self, column: usize, marks: &Marks, scale: &Scale) -> String {

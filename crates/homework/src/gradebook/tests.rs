@@ -101,7 +101,7 @@ fn a_roster_lends_its_ids_only_to_the_one_student_of_that_name() {
     );
     let students = book.with_roster(&roster).students;
     let ids: Vec<String> = students.iter().map(|it| it.ids.concat()).collect();
-    assert_eq!(ids, ["s101", "s102", "s103", "", "", ""]);
+    assert_eq!(ids, ["s101", "s102", "", "", "", ""]);
 }
 
 #[test]

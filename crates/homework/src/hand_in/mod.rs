@@ -54,7 +54,9 @@ pub(crate) struct Source {
     /// The name that was typed before the link.
     pub typed: String,
     /// A hash of its file's name and its first hand-in, which tells it from other work under that name.
-    pub tag: u16,
+    pub tag: u32,
+    /// Differs from row to row of a form, since each may be another student's.
+    pub row: usize,
     /// An index into [`Pile::doubts`]. The doubt is dropped if a roster identifies the student.
     pub doubt: Option<usize>,
     /// Whether it comes from an LMS's report on the course's SCORM package.

@@ -160,18 +160,6 @@ pub fn are_alike(one: &str, other: &str) -> bool {
     agrees(one, other) || agrees(other, one) || spellings(one).iter().any(|own| own.may_be(&spelling))
 }
 
-/// Whether each word of a name is in another, as an initial or as a short form, as with "Chris Example" and
-/// "Christopher J. Example". Words of nearly one length, such as "Li" and "Lin", are different names.
-pub(crate) fn is_short_for(short: &str, long: &str) -> bool {
-    let long = words_of(long);
-    let stands_for = |word: &str, whole: &str| {
-        let (kept, dropped) = (word.chars().count(), whole.strip_prefix(word)?.chars().count());
-        Some(dropped == 0 || kept == 1 && word.is_ascii() || kept >= 3 && dropped >= 3)
-    };
-    let is_in_long = |word: &String| long.iter().any(|it| stands_for(word, it) == Some(true));
-    words_of(short).iter().all(is_in_long)
-}
-
 /// What IDs of one kind share, such as all student numbers, or all addresses at one host.
 pub(crate) fn id_shape(id: &str) -> String {
     match id.split_once('@') {

@@ -9,7 +9,8 @@ use super::roster::Roster;
 use super::work::{Answer, Rows, Work};
 use crate::hand_in::names::plain;
 use crate::seat::unsigned_retyped;
-use std::collections::BTreeMap;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// In the place of a student: the work is not from this class.
 pub const NOBODY: &str = "none";
@@ -17,7 +18,7 @@ pub const NOBODY: &str = "none";
 pub const COPIED: &str = ":copied";
 
 /// The words of a text in lower case, joined by hyphens.
-fn label(text: &str) -> String {
+pub fn label(text: &str) -> String {
     let text = plain(text);
     Vec::from_iter(text.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty())).join("-")
 }
@@ -26,7 +27,9 @@ fn label(text: &str) -> String {
 pub fn work_label(work: &Work<'_>) -> String {
     let (student, source) = (work.student, work.source);
     let account_id = student.ids.first().map_or("", |id| id);
-    let tag = if account_id.is_empty() { format!("{:04x}", source.tag) } else { String::new() };
+    // Only a platform's account is certainly one person's.
+    let is_one_persons = student.basis.is_platform() && !account_id.is_empty();
+    let tag = if is_one_persons { String::new() } else { format!("{:08x}", source.tag) };
     let all = label(&format!("{} {account_id} {} {tag}", student.account_name, source.typed));
     let mut words = Vec::new();
     all.split('-').for_each(|word| kit::add_once(&mut words, word));
@@ -34,26 +37,31 @@ pub fn work_label(work: &Work<'_>) -> String {
 }
 
 pub struct Answers<'a> {
-    /// Each answer as it was given, by the label on its left.
-    by_work: BTreeMap<String, &'a str>,
+    /// The answers as they were given, by the label on their left.
+    by_work: BTreeMap<String, BTreeSet<&'a str>>,
+    /// Those that have settled something.
+    pub used: RefCell<BTreeSet<String>>,
     /// The label of each row.
     pub labels: Vec<String>,
 }
 
 impl<'a> Answers<'a> {
     pub fn new(given: &'a [String], roster: &Roster<'_>) -> Self {
-        let by_work = given.iter().map(|answer| (label(answer.split('=').next().unwrap_or_default()), answer.as_str()));
+        let mut by_work = BTreeMap::<String, BTreeSet<&str>>::new();
+        for answer in given {
+            by_work.entry(label(answer.split('=').next().unwrap_or_default())).or_default().insert(answer);
+        }
         let mut labels = Vec::from_iter(roster.listed.iter().map(|it| label(it.id().unwrap_or(&it.name))));
         let mut counts = BTreeMap::from([(NOBODY.to_owned(), 1)]);
         labels.iter().for_each(|own| *counts.entry(own.clone()).or_default() += 1);
         for (row, own) in labels.iter_mut().enumerate().filter(|(_, own)| counts[*own] > 1) {
             *own = format!("{own}-row-{}", row + 1);
         }
-        Self { by_work: by_work.collect(), labels }
+        Self { by_work, used: RefCell::default(), labels }
     }
 
-    /// The answer about work, as it was given and as it is meant.
-    pub fn about(&self, work: &Work<'_>, roster: &Roster<'_>) -> Option<(&'a str, Answer)> {
+    /// The answer about work.
+    pub fn about(&self, work: &Work<'_>, roster: &Roster<'_>) -> Option<Answer> {
         if self.by_work.is_empty() {
             return None;
         }
@@ -62,20 +70,21 @@ impl<'a> Answers<'a> {
         labels.filter(|label| !label.is_empty()).find_map(|label| self.to(&label, roster))
     }
 
-    /// The answer with this label on its left, unless its right names no student.
-    pub fn to(&self, work_label: &str, roster: &Roster<'_>) -> Option<(&'a str, Answer)> {
-        let given = *self.by_work.get(work_label)?;
-        let Some((_, students)) = given.split_once('=') else {
-            let first = *roster.with_id(given).first()?;
-            return Some((given, Answer::Theirs(Rows::from([first]))));
-        };
+    /// The answer with this label on its left, unless there are several, or its right names no student.
+    pub fn to(&self, work_label: &str, roster: &Roster<'_>) -> Option<Answer> {
+        let given = *self.by_work.get(work_label).filter(|all| all.len() == 1)?.first()?;
         let rows = |students: &str| students.split('+').map(|it| self.row(it, roster)).collect::<Option<Rows>>();
-        let answer = match students.strip_suffix(COPIED) {
-            _ if label(students) == NOBODY => Answer::Nobodys,
-            Some(students) => Answer::Copied(rows(students)?),
-            None => Answer::Theirs(rows(students)?),
+        let answer = match given.split_once('=').map(|(_, right)| (right, right.strip_suffix(COPIED))) {
+            None => Answer::Theirs(Rows::from([roster
+                .listed
+                .iter()
+                .position(|it| it.ids.iter().any(|id| label(id) == work_label))?])),
+            Some((right, _)) if label(right) == NOBODY => Answer::Nobodys,
+            Some((_, Some(students))) => Answer::Copied(rows(students)?),
+            Some((students, None)) => Answer::Theirs(rows(students)?),
         };
-        Some((given, answer))
+        self.used.borrow_mut().insert(given.to_owned());
+        Some(answer)
     }
 
     fn row(&self, student: &str, roster: &Roster<'_>) -> Option<usize> {

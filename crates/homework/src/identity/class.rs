@@ -5,7 +5,6 @@ use super::listed::{Listed, group_parts};
 use super::roster::Roster;
 use super::work::{By, Fit, Open, Rows, Why, Work};
 use super::{clues, folders, unlisted};
-use crate::hand_in::columns::is_mail;
 use crate::hand_in::names::{id_key, name_key, words_of};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Doubt, Remedy, Source, Student};
@@ -45,8 +44,6 @@ pub struct Class<'a> {
     pub authors: Vec<Author<'a>>,
     /// The index in `authors` for each of `work`.
     pub author_indexes: Vec<usize>,
-    /// The answers that were applied, each with the index of its work.
-    pub applied: BTreeMap<&'a str, usize>,
     pub doubts: Vec<Doubt>,
     /// The indexes of the doubts in `Pile::doubts` that no list has settled.
     pub unsettled: BTreeSet<usize>,
@@ -90,12 +87,13 @@ impl<'a> Class<'a> {
             first_work,
             authors: Vec::new(),
             author_indexes: Vec::new(),
-            applied: BTreeMap::new(),
             doubts,
             named_paths,
             lang,
         };
-        class.apply_answers();
+        for work in class.work.iter_mut().filter(|work| work.open().is_some()) {
+            work.answer = class.answers.about(work, &class.roster);
+        }
         class.join_authors();
         class.doubt_groups();
         class
@@ -109,15 +107,6 @@ impl<'a> Class<'a> {
     /// Whether a doubt about the file of this work is unsettled. Nobody is then asked whose it is.
     pub fn is_doubtful(&self, source: &Source) -> bool {
         source.doubt.is_some_and(|doubt| self.unsettled.contains(&doubt))
-    }
-
-    fn apply_answers(&mut self) {
-        for (at, work) in self.work.iter_mut().enumerate().filter(|(_, work)| work.open().is_some()) {
-            if let Some((given, answer)) = self.answers.about(work, &self.roster) {
-                work.answer = Some(answer);
-                self.applied.entry(given).or_insert(at);
-            }
-        }
     }
 
     fn join_authors(&mut self) {
@@ -175,28 +164,15 @@ impl<'a> Class<'a> {
 
 /// Where no list says which name goes with an ID, an ID that stands beside several names may be that of any of them.
 fn open_shared_ids(work: &mut [Work<'_>], roster: &Roster<'_>) {
-    let typed_id = |one: &Work<'_>| {
-        let id = one.given_ids().next().filter(|id| !is_mail(id) && !one.student.basis.is_platform())?;
-        Some(id_key(id))
-    };
     let mut names = BTreeMap::<String, BTreeSet<String>>::new();
-    for one in work.iter() {
-        if let Some(id) = typed_id(one) {
-            names
-                .entry(id)
-                .or_default()
-                .extend(Some(name_key(unlisted::name(one.student))).filter(|it| !it.is_empty()));
-        }
+    for (id, one) in work.iter().filter_map(|one| Some((id_key(one.own_id()?), one))) {
+        names.entry(id).or_default().extend(Some(name_key(unlisted::name(one.student))).filter(|it| !it.is_empty()));
     }
-    for one in work.iter_mut() {
-        if let Some(id) = typed_id(one).filter(|id| names[id].len() > 1)
-            && let Fit::Found(rows, _) = &one.fit
-            && !roster.with_id(&id).is_empty()
-        {
-            let named = rows | &roster.with_id(&id);
+    for one in work.iter_mut().filter(|one| one.own_id().is_some_and(|id| names[&id_key(id)].len() > 1)) {
+        if let Fit::Found(rows, _) = &one.fit {
             // A list of IDs alone does not show whose ID the other student should have typed.
-            one.fit =
-                Fit::Open(Open { why: Why::SharedId, may_be_anybodys: roster.names.is_empty(), ..Open::among(named) });
+            let may_be_anybodys = roster.names.is_empty();
+            one.fit = Fit::Open(Open { why: Why::SharedId, may_be_anybodys, ..Open::among(rows.clone()) });
         }
     }
 }

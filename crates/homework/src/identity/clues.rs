@@ -5,8 +5,8 @@
 //! *account* is what a platform or a mail says of the author. Where it is in the list, a name or an ID that fits nobody
 //! is no clue.
 
-use super::roster::Roster;
-use super::work::{By, Fit, Open, Rows, Why};
+use super::roster::{Roster, WORDS_MAX};
+use super::work::{By, Fit, Open, Rows, Why, intersection};
 use crate::hand_in::columns::is_mail;
 use crate::hand_in::names::{are_alike, words_of};
 use crate::hand_in::who::Basis;
@@ -20,7 +20,7 @@ enum Origin {
     Typed,
     /// A path or a table's cell.
     Place,
-    /// A name that only shares a word with a listed one. It can agree with other clues, but decides nothing alone.
+    /// A name with a word that its row lacks. It can agree with other clues, but decides nothing alone.
     SharedWord,
 }
 
@@ -147,15 +147,16 @@ impl Clues<'_> {
             return self.add_name(&rest);
         }
         let words = words_of(name);
-        if words.is_empty() || roster.names.is_empty() || self.has_listed_account() || roster.group_at(name).is_some() {
+        if words.is_empty() || roster.names.is_empty() || roster.group_at(name).is_some() {
             return;
         }
-        match roster.names.only_row_sharing(&words) {
-            Some(row) if words.iter().all(|word| roster.names.has_word(row, word)) => {
-                self.add(Rows::from([row]), By::Name, Origin::Typed);
-            }
-            Some(row) => self.add(Rows::from([row]), By::Name, Origin::SharedWord),
-            None => self.add(Rows::new(), By::Name, Origin::Typed),
+        let (longer, only_row) = (roster.names.with_all_words(&words), roster.names.only_row_sharing(&words));
+        if !longer.is_empty() && (words.len() > 1 || only_row.is_some()) {
+            self.add(longer, By::Name, Origin::Typed);
+        } else if !self.has_listed_account() {
+            let without = |at| roster.names.with_words(&[&words[..at], &words[at + 1..]].concat());
+            let shorter = (0..words.len()).filter(|_| (3..=WORDS_MAX).contains(&words.len())).flat_map(without);
+            self.add(shorter.chain(only_row).collect(), By::Name, Origin::SharedWord);
         }
     }
 
@@ -191,7 +192,7 @@ impl Clues<'_> {
     }
 
     fn decide(self) -> Fit {
-        let common = intersection(self.all.iter());
+        let common = fitting_all(self.all.iter());
         let members = match &self.group {
             Some(Fit::Found(members, _)) => Some(members),
             _ => None,
@@ -205,7 +206,7 @@ impl Clues<'_> {
         }
         let fitting = || self.all.iter().filter(|clue| !clue.rows.is_empty());
         let mut named: Rows = fitting().flat_map(|clue| &clue.rows).copied().collect();
-        let mut why = match intersection(fitting()).len() {
+        let mut why = match fitting_all(fitting()).len() {
             0 if !named.is_empty() => Why::Conflict,
             2.. if !common.is_empty() => Why::Several,
             _ => Why::Nobody,
@@ -216,15 +217,13 @@ impl Clues<'_> {
         }
         let is_fit_name = self.all.iter().filter(|clue| clue.by != By::Id).map(|clue| !clue.rows.is_empty());
         let is_author_named = self.has_listed_account() || is_fit_name.min() == Some(true);
-        let account = Some(intersection(self.of(Origin::Account))).filter(|rows| rows.len() == 1);
+        let account = Some(fitting_all(self.of(Origin::Account))).filter(|rows| rows.len() == 1);
         let likeliest = members.cloned().or(account).unwrap_or_default();
         Fit::Open(Open { why, named, may_be_anybodys: !is_author_named, likeliest })
     }
 }
 
-/// The rows that fit all of these clues; none if there is no clue.
-fn intersection<'a>(clues: impl Iterator<Item = &'a Clue>) -> Rows {
-    let sets = Vec::from_iter(clues.map(|clue| &clue.rows));
-    let smallest = sets.iter().copied().min_by_key(|rows| rows.len());
-    smallest.into_iter().flatten().copied().filter(|row| sets.iter().all(|rows| rows.contains(row))).collect()
+/// The rows that fit all of these clues.
+fn fitting_all<'a>(clues: impl Iterator<Item = &'a Clue>) -> Rows {
+    intersection(&Vec::from_iter(clues.map(|clue| &clue.rows)))
 }

@@ -1,7 +1,7 @@
 //! Orders the students whom the teacher is offered for open work. Likeness assigns nothing.
 
 use super::listed::Listed;
-use super::work::{Open, Work};
+use super::work::{Open, Why, Work};
 use crate::hand_in::names::{id_key, words_of};
 use crate::intake::paths;
 use crate::seat::unsigned_retyped;
@@ -79,7 +79,7 @@ impl Likeness {
             let pairs = ids.iter().flat_map(|id| own_ids.iter().map(move |own| (id, own)));
             let by_id = pairs.map(|(id, own)| id_likeness(id.as_bytes(), own.as_bytes())).max().unwrap_or(0);
             let score = by_name + by_id + if lacks_work(row) { LACKS_WORK } else { 0 };
-            if score >= SCORE_MIN || open.named.contains(&row) {
+            if score >= SCORE_MIN && (open.may_be_anybodys || open.why == Why::SharedId) || open.named.contains(&row) {
                 scores.push((score, row));
             }
         }

@@ -10,7 +10,7 @@ use super::name_index::NameIndex;
 use super::roster::is_distinctive;
 use super::work::Rows;
 use crate::hand_in::columns::{Column, bare_id, column, is_like_id, is_like_name, is_mail};
-use crate::hand_in::names::{composed, contradict, id_key, is_short_for, joined, name_key, plain, words_of};
+use crate::hand_in::names::{composed, contradict, id_key, joined, plain, words_of};
 use crate::seat::{plain_id, signed, unsigned_retyped};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -58,8 +58,6 @@ pub struct Listed {
     pub may_be_remark: bool,
     /// Whether its group may be that of the rows below it too. Of merged cells, a spreadsheet exports only the first.
     pub may_be_merged: bool,
-    /// The name in the roster that was joined to this one, if they are only similar.
-    pub taken_for: Option<String>,
 }
 
 impl Listed {
@@ -300,12 +298,17 @@ fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodl
     })
 }
 
-/// Each student once. Rows with the same ID and name are one student's, as in a list with a row for each section.
+/// Each student once. Rows with one ID and one name, but for further words, are one student's, as in a list with a row for each section.
 pub(crate) fn without_repeats(rows: Vec<Listed>) -> Vec<Listed> {
-    let (mut students, mut index_by_key) = (Vec::<Listed>::new(), BTreeMap::new());
+    let (mut students, mut index_by_id) = (Vec::<Listed>::new(), BTreeMap::new());
     for row in rows {
-        let key = row.id().map(|id| (id_key(id), name_key(&row.name)));
-        let index = key.map_or(students.len(), |key| *index_by_key.entry(key).or_insert(students.len()));
+        let words = words_of(&row.name);
+        let is_same = |index: &usize| {
+            let others = words_of(&students[*index].name);
+            words.iter().all(|word| others.contains(word)) || others.iter().all(|word| words.contains(word))
+        };
+        let first_with_id = row.id().map(|id| *index_by_id.entry(id_key(id)).or_insert(students.len()));
+        let index = first_with_id.filter(|index| *index < students.len() && is_same(index)).unwrap_or(students.len());
         let Some(first) = students.get_mut(index) else {
             students.push(row);
             continue;
@@ -335,33 +338,28 @@ pub(crate) fn enrich(students: &mut [Listed], roster: &[Listed]) {
         let is_sole_match = |row: &usize| {
             rows.len() == 1 && match_counts[*row] == 1 && !roster[*row].ids.iter().any(contradicts_own_id)
         };
-        let has_id = by_id(own).is_some();
         if let Some(row) = by_id(own).or(rows.first().copied().filter(is_sole_match)) {
             own.ids.extend_from_slice(&roster[row].ids);
             own.unique_cells.extend_from_slice(&roster[row].unique_cells);
             own.repeated_cells.extend_from_slice(&roster[row].repeated_cells);
             own.groups.extend_from_slice(&roster[row].groups);
             own.may_be_merged |= roster[row].may_be_merged;
-            let (words, others) = (words_of(&own.name), words_of(&roster[row].name));
-            let has_extra_word = |one: &[String], all: &[String]| one.iter().any(|it| !all.contains(it));
-            let is_guess = !has_id && has_extra_word(&words, &others) && has_extra_word(&others, &words);
-            own.taken_for = is_guess.then(|| roster[row].name.clone());
         }
     }
 }
 
-/// The roster rows that match each student's name. A student without a full match is compared with the remaining rows
-/// by short forms, such as "Chris" for "Christopher".
+/// The roster rows that have each student's name. Failing that, one list may have a middle name that the other lacks.
 fn namesakes(students: &[Listed], roster: &[Listed]) -> Vec<Rows> {
-    let index = NameIndex::new(roster.iter().map(|it| &it.name));
+    let [own_index, index] = [students, roster].map(|list| NameIndex::new(list.iter().map(|it| &it.name)));
     let mut candidates: Vec<Rows> = students.iter().map(|it| index.with_name(&it.name)).collect();
-    let taken: Rows = candidates.iter().flatten().copied().collect();
-    for (rows, own) in candidates.iter_mut().zip(students).filter(|it| it.0.is_empty()) {
-        *rows = index.with_rare_word(&own.name);
-        rows.retain(|row| {
-            !taken.contains(row)
-                && (is_short_for(&roster[*row].name, &own.name) || is_short_for(&own.name, &roster[*row].name))
-        });
+    let (taken, open) =
+        (Rows::from_iter(candidates.iter().flatten().copied()), Vec::from_iter(candidates.iter().map(Rows::is_empty)));
+    for (own, student) in students.iter().enumerate().filter(|(own, _)| open[*own]) {
+        candidates[own] = &index.with_all_words(&words_of(&student.name)) - &taken;
+    }
+    for (row, listed) in roster.iter().enumerate().filter(|(row, _)| !taken.contains(row)) {
+        let longer = own_index.with_all_words(&words_of(&listed.name)).into_iter();
+        longer.filter(|own| open[*own]).for_each(|own| _ = candidates[own].insert(row));
     }
     candidates
 }

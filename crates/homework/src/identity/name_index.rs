@@ -1,6 +1,6 @@
 //! Finds the rows of a list by a student's name, without reading the whole list.
 
-use super::work::Rows;
+use super::work::{Rows, intersection};
 use crate::hand_in::names::{Spelling, spellings, words_of};
 use std::collections::BTreeMap;
 
@@ -70,11 +70,10 @@ impl NameIndex {
         rows.all(|row| row == first).then_some(first)
     }
 
-    /// The rows whose names share an uncommon word with `name`.
-    pub(crate) fn with_rare_word(&self, name: &str) -> Rows {
-        const RARE_ROWS_MAX: usize = 64;
-        let rows_per_word = words_of(name).into_iter().filter_map(|word| self.words.get(&word));
-        rows_per_word.filter(|rows| rows.len() <= RARE_ROWS_MAX).flatten().copied().collect()
+    /// The rows whose names have all of these words and perhaps more, such as a middle name.
+    pub(crate) fn with_all_words(&self, words: &[String]) -> Rows {
+        let sets = words.iter().map(|word| self.words.get(word)).collect::<Option<Vec<&Rows>>>();
+        intersection(&sets.unwrap_or_default())
     }
 
     pub fn has_word(&self, row: usize, word: &str) -> bool {

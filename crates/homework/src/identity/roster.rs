@@ -9,8 +9,8 @@
 use super::groups::{Groups, TITLES};
 use super::listed::Listed;
 use super::name_index::NameIndex;
-use super::work::{By, Fit, Rows};
-use crate::hand_in::names::{id_key, id_shape, plain, searchable, with_local_part, words, words_of};
+use super::work::{By, Fit, Rows, intersection};
+use crate::hand_in::names::{id_key, id_shape, name_key, plain, searchable, with_local_part, words, words_of};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Source, Student};
 use crate::intake::paths::parts as path_parts;
@@ -18,7 +18,7 @@ use crate::seat::{unsigned, unsigned_retyped};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most words in a name or an ID.
-const WORDS_MAX: usize = 8;
+pub const WORDS_MAX: usize = 8;
 
 type Index = BTreeMap<String, Rows>;
 
@@ -70,7 +70,7 @@ impl<'a> Roster<'a> {
         for source in sources() {
             if let Some(Fit::Found(group, _)) = roster.group_in(source) {
                 let member = roster.member_in(source, &group).first().map(|row| listed[*row].name.as_str());
-                let author = Some(&*source.typed).filter(|it| !it.is_empty()).or(member).map(plain);
+                let author = Some(unsigned(&source.typed).0).filter(|it| !it.is_empty()).or(member).map(name_key);
                 roster.authors.entry(group).or_default().extend(author);
             }
         }
@@ -239,7 +239,7 @@ impl<'a> Roster<'a> {
 
 /// Whether the results of a search name exactly one student.
 pub(crate) fn names_one(found: &[(Rows, By)]) -> bool {
-    found.iter().map(|(rows, _)| rows.clone()).reduce(|one, other| &one & &other).is_some_and(|rows| rows.len() == 1)
+    intersection(&Vec::from_iter(found.iter().map(|(rows, _)| rows))).len() == 1
 }
 
 /// Whether an ID is long enough to be looked for in a text. A short number may be that of a sheet or a copy.

@@ -70,7 +70,7 @@ impl Sorting<'_> {
         source.tag = student.sources.last().map_or(0, |last| last.tag);
         if !is_continued || student.sources.last() != Some(&source) {
             let name = String::from_iter(paths::parts(&source.path).rev().take(2));
-            source.tag = xxh64((name + &raw.link).as_bytes(), 0) as u16;
+            source.tag = xxh64((name + &raw.link).as_bytes(), 0) as u32;
             student.sources.push(source);
         }
         if is_work {

@@ -1,9 +1,9 @@
 //! Without a list of the class, the students are the platform's accounts, or else the IDs or names that were given.
 
 use super::listed::Listed;
+use super::work::Rows;
 use crate::hand_in::Student;
-use crate::hand_in::columns::is_mail;
-use crate::hand_in::names::{agrees, id_key, name_key};
+use crate::hand_in::names::{agrees, contradict, id_key, name_key};
 use crate::hand_in::who::Basis;
 use crate::seat::{plain_id, unsigned_retyped};
 use std::collections::BTreeMap;
@@ -19,35 +19,47 @@ impl Unlisted {
     pub fn new(students: &[Student]) -> Self {
         let mut list = Self { listed: Vec::new(), rows: vec![None; students.len()] };
         let (mut by_id, mut by_name) = (BTreeMap::<String, Vec<usize>>::new(), BTreeMap::<String, Vec<usize>>::new());
+        // How the first work of each row came.
+        let mut bases = Vec::new();
         let mut order = Vec::from_iter(students.iter().enumerate().map(|(at, it)| (at, it, own_ids(it))));
         // Those who give less may join the row of those who give more.
         order.sort_by_key(|(_, it, ids)| (ids.is_empty() && !it.has_number, name(it).is_empty(), it.basis));
         for (at, student, ids) in order {
-            let is_namesake = |row: &usize| are_one_name(name(student), unsigned_retyped(&list.listed[*row].name).0);
-            let is_account = student.basis.is_platform() || student.basis == Basis::Sender;
-            let known = match ids.first() {
-                _ if is_account && student.has_number => Vec::new(),
-                Some(id) => {
-                    let rows = by_id.get(&id_key(id)).into_iter().flatten().copied();
-                    rows.filter(|row| is_mail(id) || name(student).is_empty() || is_namesake(row)).collect()
-                }
-                None if student.has_number => Vec::new(),
-                None => {
-                    by_name.get(&name_key(name(student))).into_iter().flatten().copied().filter(is_namesake).collect()
-                }
+            let own_name = name(student);
+            let with_name = by_name.get(&name_key(own_name)).map_or(&[][..], Vec::as_slice);
+            let is_namesake = |row: &usize| {
+                with_name.binary_search(row).is_ok()
+                    && have_one_spelling(own_name, unsigned_retyped(&list.listed[*row].name).0)
             };
-            list.rows[at] = match known[..] {
-                [row] => Some(row),
-                [] => {
-                    let row = list.listed.len();
-                    ids.iter().for_each(|id| by_id.entry(id_key(id)).or_default().push(row));
-                    by_name.entry(name_key(name(student))).or_default().push(row);
-                    let number = student.ids.first().cloned();
-                    list.listed.push(Listed { name: student.name.clone(), number, ids, ..Listed::default() });
-                    Some(row)
-                }
-                _ => None,
+            let is_same_sender = |row: &usize| student.basis == Basis::Sender && bases[*row] == Basis::Sender;
+            let with_id = ids.iter().filter_map(|id| by_id.get(&id_key(id))).flatten().copied();
+            let mut known =
+                Rows::from_iter(with_id.filter(|row| own_name.is_empty() || is_namesake(row) || is_same_sender(row)));
+            // Late work comes in another way, and so perhaps with an ID of another kind.
+            let may_be_own = |row: &usize| {
+                let has_other_id = list.listed[*row].ids.iter().any(|other| ids.iter().any(|id| contradict(id, other)));
+                is_namesake(row) && (ids.is_empty() || bases[*row] != student.basis && !has_other_id)
             };
+            if student.has_number && (student.basis.is_platform() || ids.is_empty()) {
+                known.clear();
+            } else if known.is_empty() && !own_name.is_empty() {
+                known.extend(with_name.iter().copied().filter(may_be_own));
+            }
+            if known.is_empty() {
+                known.insert(list.listed.len());
+                by_name.entry(name_key(own_name)).or_default().push(list.listed.len());
+                list.listed.push(Listed {
+                    name: student.name.clone(),
+                    number: student.ids.first().cloned(),
+                    ..Listed::default()
+                });
+                bases.push(student.basis);
+            }
+            list.rows[at] = known.first().copied().filter(|_| known.len() == 1);
+            for (id, row) in ids.into_iter().filter_map(|id| Some((id, list.rows[at]?))) {
+                by_id.entry(id_key(&id)).or_default().push(row);
+                kit::add_once(&mut list.listed[row].ids, id);
+            }
         }
         list
     }
@@ -65,6 +77,10 @@ pub fn name(student: &Student) -> &str {
 /// The IDs of a student's account or row, and the typed ones, unless those came with another name than such an account's.
 fn own_ids(student: &Student) -> Vec<String> {
     let mut ids = student.known_ids().to_vec();
+    // A sender's second address is that of whoever forwarded the mail.
+    if student.basis == Basis::Sender {
+        ids.truncate(1);
+    }
     for source in &student.sources {
         if let (typed_name, Some(id)) = unsigned_retyped(&source.typed)
             && (student.ids.is_empty() || typed_name.is_empty() || agrees(typed_name, &student.name))
@@ -77,9 +93,9 @@ fn own_ids(student: &Student) -> Vec<String> {
 }
 
 /// Accents may have been left out, but "Lê An" and "Lệ An" are two people.
-fn are_one_name(one: &str, other: &str) -> bool {
+fn have_one_spelling(one: &str, other: &str) -> bool {
     let accented = |name: &str| Vec::from_iter(name.to_lowercase().chars().filter(|it| !it.is_ascii()));
     let (own, others) = (accented(one), accented(other));
     let is_within = |few: &[char], many: &[char]| few.iter().all(|letter| many.contains(letter));
-    name_key(one) == name_key(other) && (is_within(&own, &others) || is_within(&others, &own))
+    is_within(&own, &others) || is_within(&others, &own)
 }

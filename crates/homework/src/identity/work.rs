@@ -1,11 +1,18 @@
 //! A piece of work, and what is known of whose it is.
 
+use crate::hand_in::who::Basis;
 use crate::hand_in::{Source, Student};
 use crate::seat::unsigned_retyped;
 use std::collections::BTreeSet;
 
 /// Indexes of rows in a roster.
 pub type Rows = BTreeSet<usize>;
+
+/// The rows that are in all of these sets; none if there is no set.
+pub fn intersection(sets: &[&Rows]) -> Rows {
+    let smallest = sets.iter().copied().min_by_key(|rows| rows.len());
+    smallest.into_iter().flatten().copied().filter(|row| sets.iter().all(|rows| rows.contains(row))).collect()
+}
 
 /// What a student was found by.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -96,6 +103,11 @@ impl<'a> Work<'a> {
     /// The ID that was typed beside the name.
     pub fn typed_id(&self) -> Option<&'a str> {
         unsigned_retyped(&self.source.typed).1
+    }
+
+    /// The first ID that its student has given, unless a platform or a mail says who that is.
+    pub fn own_id(&self) -> Option<&'a str> {
+        self.given_ids().next().filter(|_| self.student.basis == Basis::Columns || self.student.basis.is_students_own())
     }
 
     /// The IDs that came with it, without a platform's own number. The typed one is the last.

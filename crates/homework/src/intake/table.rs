@@ -212,14 +212,14 @@ impl<'a> Table<'a> {
         }
     }
 
-    /// Completes `header` from the rows with links, and returns whether it identifies the students. Unless titles show
-    /// students, no column of names is guessed if every link has a typed name, which is surer, or in a document, where
-    /// such a column may name the exercises.
+    /// Completes `header` from the rows with links, and returns whether it identifies the students. No column of names is
+    /// guessed if every link has a typed name, which is surer, or in a document whose titles show no students, where such a
+    /// column may name the exercises.
     fn recognise(&self, header: &mut Header, linked: &[&[String]]) -> bool {
         let is_typed = |cells: &&[String]| {
             self.search_cells(Some(header), cells).iter().all(|raw| !unsigned(&raw.name).0.is_empty())
         };
-        let may_guess_names = header.has_titled_students() || !self.is_in_document && !linked.iter().all(is_typed);
+        let may_guess_names = !linked.iter().all(is_typed) && (header.has_titled_students() || !self.is_in_document);
         if let Some(mut other) = header.without_empty_names(linked).filter(|_| !linked.is_empty())
             // The title of an empty column is no reason to guess names.
             && other.recognise(linked, !self.is_in_document && !linked.iter().all(is_typed))
@@ -270,8 +270,10 @@ impl<'a> Table<'a> {
         // The course's SCORM package writes `(ID),TASK,?run=…`.
         let is_package_line = |cell: &String| cell.starts_with('(') && cell.contains("),") && cell.contains(",?run=");
         let in_hundredths = |percent: f32| (percent * 100.0).round() as u32;
+        let is_form = header.as_ref().is_some_and(|it| !is_list || it.titles.len() > LIST_WIDTH);
         let source = Source {
             cells: cells.iter().filter(|_| needs_clues).filter(is_clue).take(CLUES_MAX).cloned().collect(),
+            row: if is_form { self.raw_hand_ins.len() } else { 0 },
             is_of_package: cells.iter().any(is_package_line),
             score: score.filter(|it| (0.0..=100.0).contains(it)).map(in_hundredths),
             ..Source::default()

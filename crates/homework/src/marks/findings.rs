@@ -73,7 +73,7 @@ impl<'a> Class<'a> {
             let mut others = same.iter().filter(|author| **author != self.author_of(hand_in));
             others.any(|author| !self.authors[*author].rows.is_disjoint(&owner.rows))
         });
-        let (seeds, answer) = seats.map(|seats| seats.verdict(hand_in, is_owners_run)).unzip();
+        let seeds = seats.map(|seats| seats.verdict(hand_in, is_owners_run));
         let is_said_copied = matches!(self.work_of(hand_in).answer, Some(Answer::Copied(_)));
         let has_right_seeds = seeds.as_ref().is_none_or(Seeds::earn_the_point);
         let is_solved = hand_in.grade.solved && has_right_seeds && !is_said_copied;
@@ -98,7 +98,6 @@ impl<'a> Class<'a> {
             is_unchecked: hand_in.is_unchecked,
             misfit: is_unset.then_some(Misfit::Task).or(has_other_courses_seeds.then_some(Misfit::Seed)),
             seeds,
-            seeds_answer: answer.flatten().map(str::to_owned),
             is_owners_run,
         }
     }

@@ -13,7 +13,7 @@ pub(crate) mod scale;
 mod seeds;
 mod table;
 
-pub use open::{Candidate, OpenSubmission, SeedsOf, Settled};
+pub use open::{Candidate, OpenSubmission, SeedsOf};
 
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Doubt, Pile, Remedy, Student};
@@ -94,9 +94,8 @@ pub struct Finding {
     pub(crate) is_program: bool,
     pub(crate) is_unchecked: bool,
     pub(crate) misfit: Option<Misfit>,
-    /// The verdict on its seed, if that was checked, and the teacher's answer if one has decided it.
+    /// The verdict on its seed, if that was checked.
     seeds: Option<Seeds>,
-    seeds_answer: Option<String>,
     /// Whether the student whose seeds it has handed in the same run.
     is_owners_run: bool,
 }
@@ -245,7 +244,7 @@ pub struct Marks {
     /// While any is open, all students that it can be given to, by name.
     pub candidates: Vec<Candidate>,
     /// The answers that have settled something.
-    pub settled: Vec<Settled>,
+    pub used_answers: BTreeSet<String>,
     /// How many of the tasks a package has: all but the programs.
     package_tasks: usize,
     /// Whether all hand-ins came from a package.
@@ -294,19 +293,24 @@ impl Marks {
             tasks: &rules.tasks,
             marks: &marks,
         };
-        let ((open, withheld), settled) = (asking.open(), asking.settled());
+        let (open, withheld) = asking.open();
         if !open.is_empty() {
             let students = class.roster.listed.iter().enumerate().filter(|(_, it)| !it.may_be_remark);
             all.candidates = students.map(|(row, _)| asking.candidate(&Rows::from([row]))).collect();
             all.candidates.sort_by_cached_key(|it| it.name.to_lowercase());
         }
-        (all.open, all.settled) = (open, settled);
+        all.open = open;
+        all.used_answers = class.answers.used.take();
         all.marks = with_notes(marks, &authors, &class, &withheld);
         for author in class.authors.iter().filter(|it| !it.is_open) {
             let way = author.by.filter(|by| class.has_list || *by == By::Answer).ok_or(author.student.basis);
             *all.ways.entry(way).or_default() += 1;
         }
-        if all.open.len() > 1 && class.has_list && all.ways.keys().all(Result::is_err) {
+        if class.has_list
+            && all.ways.keys().all(Result::is_err)
+            && all.open.len() > 1
+            && !all.open.iter().any(|it| it.has_exact_id)
+        {
             all.doubts.push(nobody_matches(students, lang).local());
         }
         if let Some(words) = all.other_seeds_words(lang).filter(|_| !all.open.is_empty()) {
@@ -514,8 +518,8 @@ fn nobody_matches(students: &[Student], lang: Lang) -> Doubt {
     let first = students.first().map_or("", |student| &student.name);
     let words = say!(
         lang,
-        "none of those who handed in, such as {first}, is in the list. {advice}",
-        "提交作业的人（例如 {first}）都不在名单中。{advice}"
+        "none of those who handed in, such as {first}, matches a student in the list. {advice}",
+        "提交作业的人（例如 {first}）都对不上名单中的学生。{advice}"
     );
     Doubt::new(&words, Remedy::OtherFile)
 }

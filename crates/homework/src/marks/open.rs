@@ -1,13 +1,13 @@
-//! The submissions about which the teacher is asked, whose marks they withhold, and the answers that were given.
+//! The submissions about which the teacher is asked, and whose marks they withhold.
 
 use super::findings::OTHERS_NAMED;
 use super::seeds::{Seats, Seeds};
 use super::{Copied, Finding, Mark};
 use crate::hand_in::who::Basis;
-use crate::identity::answers::{COPIED, NOBODY, work_label};
+use crate::identity::answers::{COPIED, NOBODY, label, work_label};
 use crate::identity::class::Class;
 use crate::identity::likeness::Likeness;
-use crate::identity::work::{Answer, Open, Rows, Why, Work};
+use crate::identity::work::{Open, Rows, Why, Work};
 use crate::replay::check::Checked;
 use engine::i18n::say;
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,6 +47,8 @@ pub struct OpenSubmission {
     pub has_exact_id: bool,
     /// Set if counting it for a student may mean counting the seeds of another's ID.
     pub seeds: Option<SeedsOf>,
+    /// If its ID stands beside several names, the answer that all who give it are one student.
+    pub as_one_student: Option<String>,
     /// The indexes of its replayed hand-ins.
     pub hand_ins: Vec<usize>,
 }
@@ -72,15 +74,6 @@ impl OpenSubmission {
         let is_owner = |owner: &String| student.label.split('+').any(|member| member == owner);
         self.seeds.as_ref().is_some_and(|seeds| !seeds.owner.as_ref().is_some_and(is_owner))
     }
-}
-
-/// An answer that has settled something.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Settled {
-    /// As it is in [`super::Rules::same_students`].
-    pub answer: String,
-    /// What it says, as a sentence.
-    pub words: String,
 }
 
 /// A class with the points that its students have so far. `marks` begins with a mark for each row of the list.
@@ -171,6 +164,7 @@ impl Asking<'_> {
             has_exact_id: open.why == Why::Nobody && suggested.first().is_some_and(is_exact),
             suggestions: suggested.iter().map(|rows| self.candidate(rows)).collect(),
             is_assigned: false,
+            as_one_student: work.own_id().filter(|_| open.why == Why::SharedId).map(label),
             seeds: (!with_typed_seeds.is_empty()).then(|| self.seeds_of(&with_typed_seeds)),
             hand_ins,
         }
@@ -189,6 +183,7 @@ impl Asking<'_> {
             words: words.replace(char::is_control, " "),
             suggestions: vec![student],
             is_assigned: true,
+            as_one_student: None,
             has_exact_id: false,
             seeds: Some(self.seeds_of(&hand_ins)),
             hand_ins,
@@ -259,63 +254,20 @@ impl Asking<'_> {
         let (id, names) = (owner.id, self.candidate(&owner.rows.iter().copied().take(OTHERS_NAMED).collect()).name);
         let mut findings = hand_ins.iter().map(|at| &self.findings[*at]);
         let is_same = findings.any(|it| if is_contested { it.copied == Some(Copied::Class) } else { it.is_owners_run });
-        let words = match (is_contested, is_same) {
-            (true, true) => say!(
-                lang,
-                "The runs have the seeds of the ID {id}, which several give. Another submission has the same run.",
-                "这些运行用的是学号 {id} 的种子，而有多人填写了这个学号。另一份作业中有相同的运行。"
-            ),
-            (true, false) => say!(
-                lang,
-                "The runs have the seeds of the ID {id}, which several give. No other submission has the same run.",
-                "这些运行用的是学号 {id} 的种子，而有多人填写了这个学号。其他作业中没有相同的运行。"
-            ),
-            (false, true) => say!(
-                lang,
-                "The runs have the seeds of {names}, who handed in the same run.",
-                "这些运行用的是 {names} 的种子，该生也提交了相同的运行。"
-            ),
-            (false, false) => say!(
-                lang,
-                "The runs have the seeds of {names}. No other submission of that student has the same run.",
-                "这些运行用的是 {names} 的种子。该生的其他作业中没有相同的运行。"
-            ),
+        let whose = match is_contested {
+            true => say!(lang, "the ID {id}, which several give", "学号 {id}（有多人填写）"),
+            false => names,
         };
+        let same = match (is_contested, is_same) {
+            (true, true) => lang.pick("Another submission has the same run.", "另一份作业中有相同的运行。"),
+            (true, false) => lang.pick("No other submission has the same run.", "其他作业中没有相同的运行。"),
+            (false, true) => lang.pick("That student handed in the same run.", "该生也提交了相同的运行。"),
+            (false, false) => {
+                lang.pick("No other submission of that student has the same run.", "该生的其他作业中没有相同的运行。")
+            }
+        };
+        let words = say!(lang, "The runs have the seeds of {whose}. {same}", "这些运行的种子属于 {whose}。{same}");
         let owner = (!is_contested).then(|| class.answers.label_of(&owner.rows));
         SeedsOf { words: words.replace(char::is_control, " "), owner, is_contested }
-    }
-
-    /// The answers that have settled something.
-    pub fn settled(&self) -> Vec<Settled> {
-        let (class, lang, mut all) = (self.class, self.class.lang, BTreeMap::new());
-        for (answer, work) in class.applied.iter().map(|(answer, at)| (*answer, &class.work[*at])) {
-            let who = self.author_words(work);
-            let words = match &work.answer {
-                Some(Answer::Theirs(rows)) => {
-                    say!(lang, "{} gets {who}.", "{who}计入 {} 名下。", self.candidate(rows).name)
-                }
-                Some(Answer::Copied(rows)) => {
-                    say!(lang, "{} has copied {who}.", "{who}是 {} 抄袭的。", self.candidate(rows).name)
-                }
-                _ => say!(lang, "No student of this class gets {who}.", "{who}不计入本班任何学生名下。"),
-            };
-            all.insert(answer, words);
-        }
-        for (hand_in, finding) in self.checked.iter().zip(self.findings) {
-            let Some(answer) = &finding.seeds_answer else { continue };
-            let name = class.authors[class.author_of(hand_in)].name;
-            let words = match finding.seeds {
-                Some(Seeds::Confirmed) => {
-                    say!(lang, "{name} has made the runs, so they count.", "运行是 {name} 自己做的，照常计分。")
-                }
-                _ => say!(lang, "{name} has copied runs, which earn no point.", "{name} 抄袭了运行，不计分。"),
-            };
-            all.insert(answer, words);
-        }
-        let settled = |(answer, words): (&str, String)| Settled {
-            answer: answer.to_owned(),
-            words: words.replace(char::is_control, " "),
-        };
-        all.into_iter().map(settled).collect()
     }
 }

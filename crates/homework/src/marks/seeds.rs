@@ -139,13 +139,13 @@ impl<'a> Seats<'a> {
         self.class.work_of(hand_in).typed_id().is_some_and(|id| Seat::of(self.key, id).has(hand_in.seed))
     }
 
-    /// The verdict on a run, and the teacher's answer if one has decided it. `is_owners_run` says that the student whose
+    /// The verdict on a run. `is_owners_run` says that the student whose
     /// seeds it has handed in the same run.
-    pub fn verdict(&self, hand_in: &Checked, is_owners_run: bool) -> (Seeds, Option<&'a str>) {
+    pub fn verdict(&self, hand_in: &Checked, is_owners_run: bool) -> Seeds {
         let (class, seat, owner) = (self.class, Seat::holding(hand_in.seed), self.owner(hand_in));
         let (work, is_typed) = (class.work_of(hand_in), self.has_typed_seeds(hand_in));
         let is_typed_in_list = || work.typed_id().is_some_and(|id| !class.roster.with_id(id).is_empty());
-        let verdict = match (work.owners(), &work.answer) {
+        match (work.owners(), &work.answer) {
             (Some((rows, _)), _) if owner.is_some_and(|owner| owner.is_among(rows)) => Seeds::Own,
             (_, Some(Answer::Theirs(_))) if is_typed => Seeds::Confirmed,
             // No mark depends on open work, nor on a stranger's.
@@ -161,14 +161,13 @@ impl<'a> Seats<'a> {
             }
             (Some((rows, _)), _) => {
                 let label = format!("{}-seeds-{:04x}", work_label(work), seat.tag());
-                return match class.answers.to(&label, &class.roster) {
-                    Some((given, Answer::Theirs(theirs))) if theirs == *rows => (Seeds::Confirmed, Some(given)),
-                    Some((given, Answer::Copied(_) | Answer::Nobodys)) => (Seeds::Foreign, Some(given)),
-                    _ => (Seeds::Open(label), None),
-                };
+                match class.answers.to(&label, &class.roster) {
+                    Some(Answer::Theirs(theirs)) if theirs == *rows => Seeds::Confirmed,
+                    Some(Answer::Copied(_) | Answer::Nobodys) => Seeds::Foreign,
+                    _ => Seeds::Open(label),
+                }
             }
-        };
-        (verdict, None)
+        }
     }
 
     fn is_id_unknown(&self, work: &Work<'_>, rows: &Rows) -> bool {

@@ -90,7 +90,8 @@ fn a_damaged_gradebook_is_filled_or_refused() {
         let (column, scale) = (class.pick(&[2, 3]), Scale::new(Some(4_444.0)));
         assert_eq!(book.filled_file(column, &Marks::default(), &scale), bytes, "seed {seed}");
         let marks = marks(&pile, &book);
-        let filled = book.filled(column, &marks, &scale);
+        let filled = book.filled_file(column, &marks, &scale);
+        let filled = netsplit_homework::text::decode(&filled).text;
         let graded = marks.marks.iter().filter(|it| !it.records.is_empty());
         let cautions = book.cautions(column, &marks, &scale, Lang::En).concat();
         for grade in graded.filter_map(|it| scale.grade(it, &marks)) {

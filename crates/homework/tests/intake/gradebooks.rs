@@ -48,17 +48,12 @@ fn an_ambiguous_maximum_is_asked_for() {
 }
 
 #[test]
-fn a_short_form_of_a_name_is_joined_to_the_roster_with_a_caution() {
+fn a_name_that_is_only_like_one_in_the_roster_is_asked_about() {
     let pile = read("s101.txt", LINKS[0].as_bytes()).unwrap();
     let roster = b"name,student id\nChristopher Roe,s101\nBo M. Sample,s102\n";
     let book = Gradebook::read(b"name,grade\nChris Roe,\nBo Sample,\n", Lang::En).unwrap();
-    let book = book.with_roster(&Gradebook::read_roster(roster, Lang::En).unwrap());
-    let marks = marks(&pile, &book);
-    let scale = book.scale(1, Some(1.0), &marks, Lang::En).unwrap();
-    assert_eq!(
-        book.cautions(1, &marks, &scale, Lang::En),
-        [r#""Chris Roe" in the gradebook is taken to be "Christopher Roe" in the roster"#]
-    );
+    let marks = marks(&pile, &book.with_roster(&Gradebook::read_roster(roster, Lang::En).unwrap()));
+    assert!(marks.open.len() == 1 && marks.marks.iter().all(|mark| mark.is_withheld));
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The one place where the teacher says whose each open submission is, and can take an answer back.
 
 use super::tables::MarkedClass;
-use crate::homework::marks::{Candidate, OpenSubmission, Settled};
+use crate::homework::marks::{Candidate, OpenSubmission};
 use crate::i18n::{Lang, say};
 use crate::ui::browser::focus::focus_on;
 use gloo_timers::callback::Timeout;
@@ -14,12 +14,26 @@ const CARDS_MAX: usize = 8;
 /// A longer list of answers is folded.
 const ANSWERS_SHOWN: usize = 3;
 
+/// What the teacher has said of an open submission.
+#[derive(Clone, PartialEq)]
+pub struct Answered {
+    /// As `--same-student` takes it.
+    pub answer: String,
+    /// The question, and what was pressed.
+    words: String,
+}
+
+impl Answered {
+    fn new(open: &OpenSubmission, answer: String, pressed: &str) -> Self {
+        Self { answer, words: format!("{} → {pressed}", open.words) }
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub struct Props {
     pub shown: Rc<MarkedClass>,
-    /// The answers so far, as `--same-student` takes them.
-    pub answers: Vec<String>,
-    pub on_answers: Callback<Vec<String>>,
+    pub answers: Vec<Answered>,
+    pub on_answers: Callback<Vec<Answered>>,
 }
 
 #[component]
@@ -30,14 +44,16 @@ pub fn OpenSubmissions(props: &Props) -> Html {
         Timeout::new(0, || focus_on("[data-role=open] h3, [data-role=answers] summary")).forget();
         answers
     });
-    let earlier = props.answers.clone();
-    let add = on_answers.reform(move |new: Vec<String>| [earlier.clone(), new].concat());
+    // An answer that names a student of another list would stand in the way of a new one.
+    let used = Vec::from_iter(props.answers.iter().filter(|it| marks.used_answers.contains(&it.answer)).cloned());
+    let earlier = used.clone();
+    let add = on_answers.reform(move |new: Vec<Answered>| [earlier.clone(), new].concat());
     let card = |(index, open): (usize, &OpenSubmission)| {
         html! { <Card key={&*open.label} shown={props.shown.clone()} {index} on_answer={add.reform(|answer| vec![answer])} /> }
     };
     let more = marks.open.len().saturating_sub(CARDS_MAX);
     html! {
-        <>
+        <div class="beside__list">
             if !marks.open.is_empty() {
                 <section class="beside__list marks__open" aria-labelledby="open-title" data-role="open">
                     <h3 id="open-title" tabindex="-1">{ say!(lang, "Whose work is this? ({})", "这是谁的作业？（{}）", marks.open.len()) }</h3>
@@ -48,15 +64,17 @@ pub fn OpenSubmissions(props: &Props) -> Html {
                     }
                 </section>
             }
-            { settled(&marks.settled, &props.answers, &on_answers, lang) }
-        </>
+            { settled(&used, &on_answers, lang) }
+        </div>
     }
 }
 
 /// The button that accepts all suggestions whose ID is exact, and whom that concerns.
-fn exact_ids(open: &[OpenSubmission], add: &Callback<Vec<String>>, lang: Lang) -> Option<Html> {
+fn exact_ids(open: &[OpenSubmission], add: &Callback<Vec<Answered>>, lang: Lang) -> Option<Html> {
     let exact = open.iter().filter(|it| it.has_exact_id);
-    let answers = Vec::from_iter(exact.filter_map(|it| Some(it.as_work_of(it.suggestions.first()?))));
+    let accepted =
+        |it: &OpenSubmission| it.suggestions.first().map(|first| Answered::new(it, it.as_work_of(first), &first.name));
+    let answers = Vec::from_iter(exact.filter_map(accepted));
     let count = answers.len();
     (count > 1).then(|| html! {
         <p>
@@ -68,9 +86,9 @@ fn exact_ids(open: &[OpenSubmission], add: &Callback<Vec<String>>, lang: Lang) -
 }
 
 /// What the teacher has answered, each with a way back.
-fn settled(settled: &[Settled], answers: &[String], on_answers: &Callback<Vec<String>>, lang: Lang) -> Option<Html> {
-    let row = |one: &Settled| {
-        let (all, own) = (answers.to_vec(), one.answer.clone());
+fn settled(settled: &[Answered], on_answers: &Callback<Vec<Answered>>, lang: Lang) -> Option<Html> {
+    let row = |one: &Answered| {
+        let (all, own) = (settled.to_vec(), one.clone());
         let undo = on_answers.reform(move |_| all.iter().filter(|it| **it != own).cloned().collect());
         html! {
             <li key={&*one.answer}>
@@ -97,16 +115,21 @@ struct CardProps {
     shown: Rc<MarkedClass>,
     /// An index into the open submissions.
     index: usize,
-    on_answer: Callback<String>,
+    on_answer: Callback<Answered>,
 }
 
 #[component]
 fn Card(props: &CardProps) -> Html {
     let (marks, lang) = (&props.shown.marks, props.shown.lang);
     let chosen = use_state(|| None::<Candidate>);
-    let Some(open) = marks.open.get(props.index) else { return Html::default() };
-    let answer = |role: &'static str, words: String, answer: String| {
-        html! { <button type="button" class="btn" data-role={role} onclick={props.on_answer.reform(move |_| answer.clone())}>{ words }</button> }
+    let open = &marks.open[props.index];
+    let button = |role: &'static str, words: &str, answered: Answered| {
+        let onclick = props.on_answer.reform(move |_| answered.clone());
+        html! { <button type="button" class="btn" data-role={role} {onclick}>{ words.to_owned() }</button> }
+    };
+    let answer = |role, words: String, answer| button(role, &words, Answered::new(open, answer, &words));
+    let verdict = |role, words: &str, student: &Candidate, answer| {
+        button(role, words, Answered::new(open, answer, &say!(lang, "{}, {words}", "{}，{words}", student.name)))
     };
     let suggestion = |student: &Candidate| {
         if !open.has_foreign_seeds_for(student) {
@@ -136,8 +159,8 @@ fn Card(props: &CardProps) -> Html {
         true => html! {
             <>
                 <span>{ say!(lang, "Did {} make these runs?", "这些运行是 {} 自己做的吗？", student.name) }</span>
-                { answer("mistyped-id", count_words.to_owned(), open.as_work_of(student)) }
-                { answer("copied", say!(lang, "Copied: no points", "抄袭：不计分"), open.as_copied_by(student)) }
+                { verdict("mistyped-id", count_words, student, open.as_work_of(student)) }
+                { verdict("copied", lang.pick("Copied: no points", "抄袭：不计分"), student, open.as_copied_by(student)) }
             </>
         },
         false => {
@@ -150,6 +173,7 @@ fn Card(props: &CardProps) -> Html {
             if let Some(seeds) = &open.seeds { <p>{ &seeds.words }</p> }
             if !open.is_assigned {
                 <div class="beside__row">
+                    { open.as_one_student.clone().map(|all| answer("one-student", say!(lang, "All with this ID are one student", "填写这个学号的都是同一名学生"), all)) }
                     { for open.suggestions.iter().map(suggestion) }
                     <select aria-label={other_words} data-role="other-student" onchange={choose_other}>
                         <option selected={other.is_none()}>{ other_words }</option>

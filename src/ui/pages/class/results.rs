@@ -9,7 +9,7 @@
 
 use super::files::{self, chooser};
 use super::filling::Filling;
-use super::open::OpenSubmissions;
+use super::open::{Answered, OpenSubmissions};
 use super::other_courses::FittingCourse;
 use super::settling::{Settling, select};
 use super::tables::{HandIns, MarkedClass, MarksTable, task_title};
@@ -77,7 +77,7 @@ struct Choices {
     /// Whether students' own seeds go unchecked if no course is chosen.
     ignores_seeds: bool,
     /// The answers about open submissions.
-    answers: Vec<String>,
+    answers: Vec<Answered>,
     book: ClassListFile,
     roster: ClassListFile,
 }
@@ -107,7 +107,7 @@ pub fn Results(props: &Props) -> Html {
     rules.needs_course &= !choices.ignores_seeds;
     rules.counts_sites = choices.counts_sites;
     rules.counts_shared = choices.counts_shared;
-    rules.same_students.clone_from(&choices.answers);
+    rules.same_students = choices.answers.iter().map(|it| it.answer.clone()).collect();
     let lists = [choices.book.list.clone(), choices.roster.list.clone()];
     let dependencies = (props.graded.clone(), rules, lists, props.syllabus.briefs.clone(), props.lang);
     let marking = use_memo(dependencies, |(graded, rules, lists, briefs, lang)| {
@@ -162,7 +162,9 @@ fn view(
                     <span>{ lang.pick("Grade without checking seeds, so that copied runs earn points too", "不核对种子直接评分，抄来的运行也会得分") }</span>
                 </label>
             }
-            <OpenSubmissions shown={marked.clone()} answers={choices.answers.clone()} {on_answers} />
+            if !marks.open.is_empty() || !marks.used_answers.is_empty() {
+                <OpenSubmissions shown={marked.clone()} answers={choices.answers.clone()} {on_answers} />
+            }
             if has_marks {
                 { marks.copies(lang).map(|words| copies(words, has_sites.then_some(counts_sites), lang)) }
                 { task_bars(marked, lang) }

@@ -159,19 +159,8 @@ fn course_page(
         site_url::packed_course().is_none() && rules.tasks.iter().chain(rules.earlier_tasks.keys()).any(is_solved);
     let hand_in = has_solved
         .then(|| html! { <a class="btn btn--primary" href={format!("#/tasks?{query}")}>{ lab.course_hand_in }</a> });
-    // Browsers give another site's frame a storage of its own, which Safari deletes when it quits.
-    if let Some(href) = site_url::framed_address() {
-        let words = StorageStrings::of(lang);
-        return html! {
-            <>
-                <h1>{ title.to_owned() }</h1>
-                <p>{ words.framed }</p>
-                <p class="beside__row" data-role="framed">
-                    <a class="btn btn--primary" {href} target="_blank" rel="noopener">{ words.framed_leave }</a>
-                    { hand_in }
-                </p>
-            </>
-        };
+    if let Some(address) = site_url::framed_address() {
+        return framed_page(title, address, hand_in, lang);
     }
     let entries = course.lessons.iter().filter_map(|chosen| {
         let entry = chunks::entry(&chosen.lesson)?;
@@ -204,6 +193,22 @@ fn course_page(
                     }
                 </p>
             }
+        </>
+    }
+}
+
+/// A course in another site's frame. Browsers give that a storage of its own, which Safari deletes when it quits, so only
+/// what is already there can be handed in.
+fn framed_page(title: &str, address: String, hand_in: Option<Html>, lang: Lang) -> Html {
+    let words = StorageStrings::of(lang);
+    html! {
+        <>
+            <h1>{ title.to_owned() }</h1>
+            <p>{ words.framed }</p>
+            <p class="beside__row" data-role="framed">
+                <a class="btn btn--primary" href={address} target="_blank" rel="noopener">{ words.framed_leave }</a>
+                { hand_in }
+            </p>
         </>
     }
 }
