@@ -6,7 +6,7 @@ import { strToU8, zipSync } from 'fflate';
 import { findings } from '../site/access.mjs';
 import { AT_START } from '../support/browser.mjs';
 import { afresh, fromRowMenu, grader, saved, solve, teacher, toView, written } from '../support/classroom.mjs';
-import { printed } from '../support/cli.mjs';
+import { netsplit, printed } from '../support/cli.mjs';
 
 /** Moodle's grading worksheet. Each `#` stands for a grade that is to be filled in. */
 const WORKSHEET = [
@@ -85,7 +85,8 @@ export default {
     await page.getByRole('button', { name: 'Begin' }).click();
     await student.follow(`#/tasks?${query}`);
     // A program is imported unchecked, and a link of another version unread.
-    const file = { netsplit: 'homework', version: 1, name: 'Ada', solved: { workshop: { election: '99.AAAA' } } };
+    const link = netsplit('run', 'retry', '--until', '1ms').json.link.replace(/.*run=\d+/, '99');
+    const file = { netsplit: 'homework', version: 1, name: 'Ada', solved: { workshop: { election: link } } };
     await page.setInputFiles('[data-role=import]', await written('homework.json', JSON.stringify(file)));
     await page.locator('.task--solved[data-assignment=election]').waitFor({ state: 'attached' });
     assert.deepEqual([await solvedUnder('s2'), await solvedUnder('S1')], [0, 1]);

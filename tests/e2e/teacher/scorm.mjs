@@ -149,6 +149,14 @@ async function checkNoNetwork(visits, { page, tracks, cut }) {
   assert.equal(netsplit('grade', report, '--course', COURSE, '--marks').json.students[0].total, 1);
 }
 
+/** The marks of a report in which one student has another's runs. Grading asks about that, and is told that they are copied. */
+function marksWithCopy(report, course) {
+  const args = ['grade', report, '--course', course, '--marks'];
+  let answer = '';
+  assert.throws(() => netsplit(...args), (error) => Boolean((answer = /--same-student (\S+:copied)/.exec(String(error))?.[1] ?? '')));
+  return netsplit(...args, '--same-student', answer).json.students;
+}
+
 /** A warning stays while the platform answers badly, and while a hidden tab cannot tell. */
 async function checkBadAnswers(visits, { page, tracks }) {
   const frame = await played(visits, page, tracks);
@@ -255,7 +263,7 @@ export default {
     const cells = Object.values((await recorded(page)).interactions).flatMap((one) => [one.id, `"${one.student_response}"`]);
     const heads = cells.map((_, nth) => `${nth % 2 ? 'Response' : 'Question'} ${nth >> 1}`);
     const report = await written('report.csv', `Full name,Username,${heads}\nOne,s1,${cells}\nTwo,s2,${cells}\n`);
-    assert.deepEqual(netsplit('grade', report, '--course', course, '--marks').json.students.map((it) => it.total), [1, 0]);
+    assert.deepEqual(marksWithCopy(report, course).map((it) => it.total), [1, 0]);
   },
 
   async 'a package scores a task but no playground, resumes, keeps two students of one browser apart, and is graded'(visits) {
@@ -296,7 +304,7 @@ export default {
 
     const cells = Object.values(interactions).flatMap((one) => [one.id, `"${one.student_response}"`]).join();
     const report = await written('report.csv', `Full name,Username,Question 0,Response 0\nOne,s1,${cells}\nTwo,s2,${cells}\n`);
-    const { students } = netsplit('grade', report, '--course', COURSE, '--marks').json;
+    const students = marksWithCopy(report, COURSE);
     assert.deepEqual(students.map(({ name, total }) => [name, total]), [['One', 1], ['Two', 0]]);
   },
 

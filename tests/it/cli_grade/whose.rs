@@ -286,6 +286,7 @@ fn each_forwarded_text_is_its_own_authors() {
         .totals("Ada Example 1; Sam Sample 0; Sam Sample 1; 伟 张 0");
     let own = |link| format!("From a Thu Oct  1 09:00:00 2026\nFrom: Ada <ada@example.org>\n\n{link}\n\n");
     marks(with_links(&(own("@1") + &own("@2"))), &[]).totals("Ada 1");
+    marks(with_links(&own("@1").replace('\n', "\r")), &[]).totals_with_loss("").assert_stderr("carriage return alone");
 }
 
 #[test]

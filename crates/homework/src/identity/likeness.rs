@@ -13,6 +13,8 @@ const NEAR_ID: u32 = 30;
 const LACKS_WORK: u32 = 25;
 /// The least score for a suggestion that no clue names.
 const SCORE_MIN: u32 = NEAR_ID + LACKS_WORK;
+/// Unrelated names share some pairs of letters too, and come up to this.
+const CHANCE_MAX: u32 = 35;
 /// In how many neighbouring characters a near ID may differ.
 const SLIP_CHARS_MAX: usize = 2;
 /// A registrar's prefix may have been left out of an ID that has at least this many characters.
@@ -75,7 +77,8 @@ impl Likeness {
         let names = Vec::from_iter(names.into_iter().map(Bigrams::of));
         let mut scores = Vec::new();
         for (row, (own_name, own_ids)) in self.rows.iter().enumerate() {
-            let by_name = names.iter().map(|name| name.likeness(*own_name)).max().unwrap_or(0);
+            let by_name =
+                names.iter().map(|name| name.likeness(*own_name)).filter(|it| *it > CHANCE_MAX).max().unwrap_or(0);
             let pairs = ids.iter().flat_map(|id| own_ids.iter().map(move |own| (id, own)));
             let by_id = pairs.map(|(id, own)| id_likeness(id.as_bytes(), own.as_bytes())).max().unwrap_or(0);
             let score = by_name + by_id + if lacks_work(row) { LACKS_WORK } else { 0 };

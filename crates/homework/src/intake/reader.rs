@@ -91,6 +91,14 @@ impl Intake<'_> {
         if let Some(why) = formats::refusal(bytes, lang) {
             return self.skip(location, &why, SkipKind::Unread);
         }
+        if bytes.starts_with(b"From") && bytes.contains(&b'\r') && !bytes.contains(&b'\n') {
+            let why = say!(
+                lang,
+                "it is a mail whose lines end with a carriage return alone; save it again from the mail program",
+                "这封邮件的各行只以回车符结尾；请用邮件程序重新保存"
+            );
+            return self.skip(location, &why, SkipKind::Unread);
+        }
         if let Some(mails) = mail::mailbox(bytes) {
             for (number, one) in (1..).zip(mails) {
                 self.inner(location, &format!("{number}.eml"), one)?;

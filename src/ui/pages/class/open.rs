@@ -170,7 +170,7 @@ fn Card(props: &CardProps) -> Html {
     html! {
         <li class="beside__case" data-role="open-submission">
             <p>{ say!(lang, "{}.", "{}。", open.words) }</p>
-            if let Some(seeds) = &open.seeds { <p>{ &seeds.words }</p> }
+            if let Some(seeds) = open.seeds.as_ref().filter(|_| !open.has_exact_id || student.is_some()) { <p>{ &seeds.words }</p> }
             if !open.is_assigned {
                 <div class="beside__row">
                     { open.as_one_student.clone().map(|all| answer("one-student", say!(lang, "All with this ID are one student", "填写这个学号的都是同一名学生"), all)) }
