@@ -74,7 +74,6 @@ export default {
     const student = await visits.visit({ path: `#/course?${query}` });
     const { page } = student;
     const solvedUnder = async (id) => {
-      await student.follow(`#/course?${query}`);
       await page.getByRole('button', { name: 'Change' }).click();
       await page.fill('[data-role=id]', id);
       await page.getByRole('button', { name: 'Use this ID' }).click();
@@ -89,6 +88,7 @@ export default {
     const file = { netsplit: 'homework', version: 1, name: 'Ada', solved: { workshop: { election: link } } };
     await page.setInputFiles('[data-role=import]', await written('homework.json', JSON.stringify(file)));
     await page.locator('.task--solved[data-assignment=election]').waitFor({ state: 'attached' });
+    await student.follow(`#/course?${query}`);
     assert.deepEqual([await solvedUnder('s2'), await solvedUnder('S1')], [0, 1]);
   },
 
