@@ -135,6 +135,8 @@ tables! {
     predict_answer: "In this run the answer is “{0}”.", "这次运行的答案是“{0}”。";
     predict_chosen: "You chose “{0}”. ", "你选了“{0}”。";
     predict_ahead: "The simulator ran ahead, and the answer was “{0}”.", "模拟器提前算出了后面的经过，答案是“{0}”。";
+    predict_waited: "The simulator ran {1} ahead, and by then the answer was “{0}”.", "模拟器提前算出了后面 {1} 的经过，到那时为止，答案是“{0}”。";
+    predict_undecided: "This run gives no answer. The simulator ran {0} ahead, and nothing in that time settles the question.", "这次运行给不出答案。模拟器提前算出了后面 {0} 的经过，其中没有能回答这个问题的事。";
     predict_skip: "Go on without answering", "不回答，继续";
     predict_go_on: "Go on and see", "继续，看结果";
     predict_ask: "Ask me questions", "向我提问";

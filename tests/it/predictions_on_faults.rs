@@ -7,6 +7,7 @@ use netsplit::session::{Advance, Session};
 use netsplit::sim::Micros;
 
 const NOT_ASKED: &str = "-";
+pub const UNDECIDED: &str = "?";
 
 /// Each row has a lesson and its settings, acts and waits in milliseconds, a question, and how its right option begins.
 const CASES: &str = "\
@@ -21,8 +22,15 @@ clock-sync / 10; latency T>S1 fixed 3s; request S1 sync; 100 / error / it will a
 broadcast / 10; crash P3; request P1 ask; 2000 / early / not get it within 5 s
 logs-and-clocks story=skew / 10; skew B2 -1s; request B1 pay B2 / first-line / the receipt
 logs-and-clocks story=skew / 10; skew B2 -1s; loss B1>B2 100%; request B1 pay B2 / first-line / -
+logs-and-clocks story=skew / 10; skew B2 -1s; latency B1>B2 fixed 2s; request B1 pay B2 / first-line / the payment
+logs-and-clocks story=skew / 10; skew B2 -1s; latency B2>L fixed 8s; request B1 pay B2 / first-line / ?
 logs-and-clocks story=rules / 10; crash B2; request B1 check; request B1 pay B2 / next-number / -
 logs-and-clocks mode=hybrid / 10; skew B1 +300ms; cut B1>B2; request B1 pay B2 / which-time / -
+hdfs story=write / 500; request C1 put / racks / two racks
+hdfs story=write / 500; cut C1>NN; request C1 put / racks / ?
+load-balancing policy=round-robin / 1; request U1 page; request U1 page; request U1 page; request U1 page; request U1 page; request U1 page; request U1 page; request U1 page; 100 / next / S3
+load-balancing policy=round-robin / 1; request U1 page; request U1 page; request U1 page; request U1 page; request U1 page; request U1 page; request U1 page; request U1 page; crash U1; crash U2; 100 / next / ?
+load-balancing mode=health policy=round-robin check=off / 10; crash S3 / lost / 12 or more
 checkpoint-rollback mode=wal / 10; request C1 move 10 1>3; 240; crash D; slow D 60s; restart D / in-or-out / recovery
 retry / 10; cut C1>S; request C1 pay 5; 200 / after-lost-request / the client gives up
 retry / 10; cut C1>S; request C1 quote; 200 / after-lost-request / -
@@ -63,7 +71,12 @@ fn right_option(run: &mut Session, script: &str, id: &str) -> Option<String> {
         loop {
             while let Some(question) = run.prediction() {
                 if question.id == id {
-                    return Some(question.options[run.answer(0)?.right].get(Lang::En).to_owned());
+                    return Some(
+                        run.answer(0)?
+                            .right
+                            .map_or(UNDECIDED, |right| question.options[right].get(Lang::En))
+                            .to_owned(),
+                    );
                 }
                 run.pass_question();
             }

@@ -2,6 +2,7 @@
 
 use crate::common::explored::lesson_with;
 use crate::free_play::act;
+use crate::predictions_on_faults::UNDECIDED;
 use netsplit::i18n::Lang;
 use netsplit::session::{Advance, Session};
 use netsplit::sim::Micros;
@@ -18,6 +19,13 @@ const CASES: &[(&str, &str, &str, Option<&str>)] = &[
     ("quorum-replication mode=disk", "10 request S2 replace", "when-ready", None),
     ("quorum-replication mode=disk", "10 request C1 put 1; 200 request S2 replace; 201 request C2 get S3",
         "empty-answers", None),
+    ("quorum-replication mode=disk", "10 request C1 put 1; 200 crash S1; 300 request S2 replace",
+        "when-ready", Some("only when S1 is back as well")),
+    ("quorum-replication mode=disk", "10 request C1 put 1; 200 crash S1; 250 cut S3>S2; 300 request S2 replace",
+        "when-ready", Some("?")),
+    ("raft story=reads clients=2 reads=log",
+        "1 fire S1 election timeout; 100 request C1 put x 1; 390 cut C1>S1; 400 request C1 get x",
+        "first-read", Some("?")),
     ("primary-backup wait=none", "500 request C1 put x 1", "when-answered", None),
     ("primary-backup variant=ack-early", "500 request C1 put x 1", "when-answered", None),
     ("primary-backup", "500 crash C1; 600 restart C1", "returns-as", None),
@@ -53,7 +61,7 @@ fn run_to(run: &mut Session, until: Micros, id: &str) -> Option<String> {
         while let Some(question) = run.prediction() {
             if question.id == id {
                 let right = run.answer(0).expect("the question can be answered").right;
-                return Some(question.options[right].get(Lang::En).to_owned());
+                return Some(right.map_or(UNDECIDED, |right| question.options[right].get(Lang::En)).to_owned());
             }
             run.pass_question();
         }

@@ -25,7 +25,7 @@ fn the_first_leader_is_who_was_foretold() {
         assert_eq!(session.advance(Micros::from_s(5), 100_000), Advance::Question);
         let question = session.prediction().expect("the run stopped for a question");
         assert_eq!(question.id, "first-leader");
-        let right = session.answer(1).expect("the question can be answered").right;
+        let right = session.answer(1).and_then(|answer| answer.right).expect("the run answers the question");
         distinct_answers.insert(right);
         session.set_questions(false);
         session.advance(Micros::from_s(3), 100_000);
@@ -64,7 +64,7 @@ fn what_a_rival_proposes_depends_on_its_rules() {
                 if let Some(question) = session.prediction().filter(|q| q.answer.is_none()) {
                     let answer = session.answer(0).expect("the question can be answered");
                     if question.id == "rival-value" {
-                        let option = &question.options[answer.right];
+                        let option = &question.options[answer.right.expect("the run answers it")];
                         right = Some(option.get(Lang::En).to_owned());
                     }
                 }
@@ -94,7 +94,7 @@ fn a_retry_storm_ends_with_budgets_and_goes_on_without() {
             run.inject(service(NodeFault::Resume)).expect("it is paused");
             let question = run.prediction().expect("a question comes up");
             assert_eq!(question.id, "does-it-recover");
-            let right = run.answer(0).expect("it can be answered").right;
+            let right = run.answer(0).and_then(|answer| answer.right).expect("the run answers it");
             let answer_text = question.options[right].get(Lang::En);
             assert!(answer_text.starts_with(expect), "{variant}, seed {seed}: {answer_text}");
         }

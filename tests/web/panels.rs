@@ -389,7 +389,7 @@ async fn a_question_explains_itself_only_once_answered() {
     assert!(!card.text("section").contains(explanation));
     card.click(".predict__options li:nth-child(2) button").await;
     assert_eq!(*acts.borrow(), [Command::Answer(1)]);
-    let answer = Answer { chosen: 1, right: 0 };
+    let answer = Answer { chosen: 1, right: Some(0), waited: None };
     card.update(props(Some(answer))).await;
     assert!(card.text("section").contains(explanation));
     assert_eq!(

@@ -208,11 +208,8 @@ fn vector_question(id: &'static str) -> Prediction<Clocks> {
         })
         .answer(next_vector)
         .within(Micros::from_s(5))
-        .otherwise(IGNORES_PAYMENT)
+        .or_undecided()
 }
-
-// The first option of `candidate_vectors`.
-const IGNORES_PAYMENT: usize = 0;
 
 /// The ways a receiver could handle a payment's vector: count only the event itself, take the element-wise maximum,
 /// or add the vectors.

@@ -208,7 +208,7 @@ fn questions(_: &Params) -> Vec<Prediction<Store>> {
             .options(no_or_yes)
             .answer(survives)
             .within(Micros::from_s(5))
-            .otherwise(NO),
+            .or_undecided(),
         Question::<Store>::new("stuck")
             .asked_when(|world, records| first_crashed(world, records) && !is_confirmed(world))
             .options(no_or_yes)

@@ -253,7 +253,7 @@ fn the_question_on_recovery_comes_while_the_coordinator_is_down() {
                 Driven::Question if run.prediction().unwrap().id == "recovery" => {
                     let scene = run.scene(Micros::ZERO, Lang::En);
                     assert_eq!(scene.nodes[coordinator].vital, kit::scene::Vital::Down);
-                    answers.push(run.answer(0).unwrap().right);
+                    answers.push(run.answer(0).unwrap().right.unwrap());
                 }
                 Driven::Question => run.pass_question(),
                 driven => assert_eq!(driven, Driven::Arrived),

@@ -57,19 +57,17 @@ fn card(lang: Lang, prediction: &PredictionView, prose: Prose, on: &Callback<Com
     }
 }
 
-/// The CSS class and the icon of the option at `index`, which mark it right or wrong once there is an answer.
-pub fn standing(index: usize, answer: Option<Answer>) -> (&'static str, Option<Sign>) {
+/// The CSS class and the icon of the option at `index`, which mark it right or wrong once there is an answer. A guess is
+/// only shown as chosen where the answer depends on chance, or the run gives none.
+pub(in crate::ui) fn option_look(index: usize, answer: Option<Answer>, is_luck: bool) -> (&'static str, Option<Sign>) {
     match answer {
-        Some(answer) if answer.right == index => ("btn option option--right", Some(Sign::Holds)),
+        Some(answer) if answer.right == Some(index) => ("btn option option--right", Some(Sign::Holds)),
+        Some(answer) if answer.chosen == index && (is_luck || answer.right.is_none()) => {
+            ("btn option option--guessed", None)
+        }
         Some(answer) if answer.chosen == index => ("btn option option--wrong", Some(Sign::Close)),
         _ => ("btn option", None),
     }
-}
-
-/// Like [`standing`], but where the answer depends on chance, a guess that missed is only shown as chosen.
-pub(in crate::ui) fn option_look(index: usize, answer: Option<Answer>, is_luck: bool) -> (&'static str, Option<Sign>) {
-    let has_missed = answer.is_some_and(|answer| answer.chosen == index && answer.right != index);
-    if is_luck && has_missed { ("btn option option--guessed", None) } else { standing(index, answer) }
 }
 
 fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse) -> Option<Html> {
@@ -78,7 +76,7 @@ fn outcome(lang: Lang, prediction: &PredictionView, parts: QuestionProse) -> Opt
         <div class="predict__outcome">
             <p><strong>{ outcome.verdict }</strong>{ " " }{ outcome.result }</p>
             { outcome.feedback.map(prose_text) }
-            { prose_text(parts.answer) }
+            { prose_text(outcome.reason) }
         </div>
     })
 }

@@ -5,6 +5,7 @@ use crate::lessons::Section;
 use crate::session::PredictionView;
 use crate::strings::Strings;
 use kit::board::plain_text;
+use kit::session::short;
 
 /// The prose of a lesson in one language.
 #[derive(Copy, Clone, Debug)]
@@ -98,24 +99,41 @@ impl QuestionProse {
     /// `None` until the question is answered.
     pub fn outcome(self, question: &PredictionView, lang: Lang) -> Option<PredictionOutcome> {
         let (answer, actions) = (question.answer?, Strings::of(lang).actions());
+        let Some(right) = answer.right else {
+            // The reason is about the usual run, and need not be true of this one.
+            let result = answer_sentence(question, lang)?;
+            return Some(PredictionOutcome { verdict: "", result, feedback: None, reason: "" });
+        };
         let (hit, miss) = if self.is_luck() {
             (actions.predict_lucky, actions.predict_unlucky)
         } else {
             (actions.predict_right, actions.predict_wrong)
         };
         let (verdict, feedback) = match answer.chosen {
-            chosen if chosen == answer.right => (hit, None),
+            chosen if chosen == right => (hit, None),
             chosen if chosen < question.options.len() => (miss, self.feedback_on(chosen)),
             // The answer was revealed without a choice, as in presenter mode.
             _ => ("", None),
         };
         let option = |index: usize| question.options.get(index).map(|text| text.get(lang));
         // On a phone the feedback pushes the options out of view, so it repeats a choice that missed.
-        let missed = option(answer.chosen).filter(|_| answer.chosen != answer.right);
+        let missed = option(answer.chosen).filter(|_| answer.chosen != right);
         let choice = missed.map(|option| fill(actions.predict_chosen, &[option])).unwrap_or_default();
-        let result = choice + &fill(actions.predict_ahead, &[option(answer.right).unwrap_or_default()]);
-        Some(PredictionOutcome { verdict, result, feedback })
+        let found = match answer.waited {
+            Some(span) => fill(actions.predict_waited, &[option(right)?, &short(span)]),
+            None => fill(actions.predict_ahead, &[option(right)?]),
+        };
+        Some(PredictionOutcome { verdict, result: choice + &found, feedback, reason: self.answer })
     }
+}
+
+/// Says which option came true, or that none did. `None` until the question is answered.
+pub(crate) fn answer_sentence(question: &PredictionView, lang: Lang) -> Option<String> {
+    let (answer, actions) = (question.answer?, Strings::of(lang).actions());
+    Some(match answer.right {
+        Some(right) => fill(actions.predict_answer, &[question.options.get(right)?.get(lang)]),
+        None => fill(actions.predict_undecided, &[&short(answer.waited?)]),
+    })
 }
 
 /// How a prediction has turned out.
@@ -125,6 +143,8 @@ pub(crate) struct PredictionOutcome {
     pub result: String,
     /// HTML on the option that was chosen wrongly.
     pub feedback: Option<&'static str>,
+    /// HTML on why that is the answer. Empty if the run gives none.
+    pub reason: &'static str,
 }
 
 /// HTML as one line of plain text.

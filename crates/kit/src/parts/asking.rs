@@ -60,14 +60,21 @@ impl<P: Protocol> Question<P, Answerable<P>> {
     /// How far the copy runs ahead at most.
     pub fn within(self, horizon: Micros) -> Question<P, Prediction<P>> {
         let (id, (when, options, decided)) = (self.id, self.parts);
-        Question { id, parts: Prediction { id, when, options, decided, horizon, otherwise: 0 }, protocol: PhantomData }
+        let parts = Prediction { id, when, options, decided, horizon, otherwise: None };
+        Question { id, parts, protocol: PhantomData }
     }
 }
 
 impl<P: Protocol> Question<P, Prediction<P>> {
-    /// The index of the option that is right if none has come true by then.
+    /// The index of the option that is right if none has come true by then. It must be true of every such run, as "not
+    /// within 5 s" is.
     pub fn otherwise(self, option: usize) -> Prediction<P> {
-        Prediction { otherwise: option, ..self.parts }
+        Prediction { otherwise: Some(option), ..self.parts }
+    }
+
+    /// If none has come true by then, no option is right, and the page says that the run does not decide the question.
+    pub fn or_undecided(self) -> Prediction<P> {
+        self.parts
     }
 }
 

@@ -1,4 +1,5 @@
-//! Every story can be followed to its end, and every question has an answer that comes true.
+//! Every story can be followed to its end, and its run decides every question. `src/ui/model/predictions.rs` checks
+//! which option that is.
 
 use crate::Tested;
 use crate::seeds::seeds;
@@ -46,7 +47,7 @@ fn follow(session: &mut Session) -> Vec<&'static str> {
             assert!(question.options.len() >= 2);
             assert!(question.answer.is_none());
             let answer = session.answer(0).expect("the question can be answered");
-            assert!(answer.right < question.options.len());
+            assert!(answer.right.is_some_and(|right| right < question.options.len()));
             asked.push(question.id);
         }
     }
@@ -65,7 +66,9 @@ fn demonstrate(session: &mut Session) -> Vec<&'static str> {
                 Driven::Question => {
                     let question = session.prediction().expect("the run stopped for one");
                     let answer = session.answer(0).expect("the question can be answered");
-                    assert!(question.options.len() >= 2 && answer.right < question.options.len());
+                    assert!(
+                        question.options.len() >= 2 && answer.right.is_some_and(|right| right < question.options.len())
+                    );
                     asked.push(question.id);
                 }
                 ended => panic!("{ended:?}, seed {}: {:?}", session.seed(), session.script()),

@@ -136,7 +136,7 @@ fn a_restart_during_undo_asks_whether_undo_starts_again() {
     let restart = kit::session::repairs(&run).remove(0);
     run.inject(restart).unwrap();
     assert_eq!(run.prediction().unwrap().id, "again");
-    assert_eq!(run.answer(kit::YES).unwrap().right, kit::NO);
+    assert_eq!(run.answer(kit::YES).unwrap().right, Some(kit::NO));
 }
 
 #[test]

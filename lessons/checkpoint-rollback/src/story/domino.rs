@@ -81,7 +81,6 @@ fn surviving_payments(world: &Sim, lang: Lang) -> String {
 }
 
 // The index of an option of `how-far` is the number of discarded checkpoints.
-const NONE_DISCARDED: usize = 0;
 const TWO_OR_MORE: usize = 2;
 
 fn questions(_: &Params) -> Vec<Prediction<Bank>> {
@@ -93,13 +92,13 @@ fn questions(_: &Params) -> Vec<Prediction<Bank>> {
             })
             .answer(|_, records| restored(records, P1).map(|(lost, _)| (lost as usize).min(TWO_OR_MORE)))
             .within(Micros::from_s(30))
-            .otherwise(NONE_DISCARDED),
+            .or_undecided(),
         Question::<Bank>::new("bystander")
             .asked_when(|world, records| world.protocol().processes > 2 && has!(records, Note::Orphan(..)))
             .options(no_or_yes)
             .answer(|_, records| restored(records, P3).map(|(_, kept)| if kept { NO } else { YES }))
             .within(Micros::from_s(30))
-            .otherwise(NO),
+            .or_undecided(),
     ]
 }
 

@@ -79,7 +79,7 @@ fn questions(_: &Params) -> Vec<Prediction<Bank>> {
             .options(no_or_yes)
             .answer(has_late_payment)
             .within(Micros::from_s(10))
-            .otherwise(NO),
+            .or_undecided(),
         Question::<Bank>::new("what-sum")
             .asked_when(|_, records| has!(records, Note::Caught(_)))
             .options(|world| {

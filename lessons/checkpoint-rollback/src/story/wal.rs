@@ -127,7 +127,7 @@ fn questions(_: &Params) -> Vec<Prediction<Bank>> {
             .options(no_or_yes)
             .answer(|world, records| is_confirmed_on_disk(world, records).map(|on_disk| if on_disk { YES } else { NO }))
             .within(Micros::from_s(10))
-            .otherwise(NO),
+            .or_undecided(),
         Question::<Bank>::new("in-or-out")
             .asked_when(|world, records| undo_has_begun(world, records) == Some(false))
             .options(|world| {

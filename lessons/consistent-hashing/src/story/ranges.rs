@@ -165,13 +165,13 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
     let horizon = Micros::from_s(5);
     vec![
         Question::<Ch>::new("rising")
-            .asked_when(|_, records| begins_to_write(records, &RISING))
+            .asked_when(|world, _| is_writing_all(world, &RISING))
             .options(numbers_of_nodes)
             .answer(|world, _| number_of_holders(world, &RISING))
             .within(horizon)
             .otherwise(NOT_STORED),
         Question::<Ch>::new("after-split")
-            .asked_when(|world, records| is_split(world) && begins_to_write(records, &RISING_ON))
+            .asked_when(|world, _| is_split(world) && is_writing_all(world, &RISING_ON))
             .options(numbers_of_nodes)
             .answer(|world, _| number_of_holders(world, &RISING_ON))
             .within(horizon)
@@ -179,11 +179,11 @@ fn questions(_: &Params) -> Vec<Prediction<Ch>> {
     ]
 }
 
-fn begins_to_write(records: &[Record<Ch>], keys: &Keys) -> bool {
-    records.iter().any(|record| match record.what {
-        What::Invoked { request: Request::Do(Op::Put(key, _)), .. } => key == *keys.start(),
-        _ => false,
-    })
+/// Whether the client writes one of these keys, and has queued the rest. The copy that runs ahead makes no further request.
+fn is_writing_all(world: &World<Ch>, keys: &Keys) -> bool {
+    let key_of = |op| if let Op::Put(key, _) = op { Some(key) } else { None };
+    requested(world).next().and_then(key_of).is_some_and(|key| keys.contains(&key))
+        && next_key(world).is_none_or(|key| key > *keys.end())
 }
 
 fn numbers_of_nodes(_: &World<Ch>) -> Vec<Text> {

@@ -54,7 +54,7 @@ fn questions(_: &Params) -> Vec<Prediction<Counters>> {
                     .then(|| if agree(world) { WILL } else { WILL_NOT })
             })
             .within(Micros::from_s(10))
-            .otherwise(WILL_NOT),
+            .or_undecided(),
         Question::<Counters>::new("resent")
             .asked_when(loses_ack)
             .options(yes_or_no)

@@ -110,7 +110,7 @@ fn questions(_: &Params) -> Vec<Prediction<Dns>> {
                 })
             })
             .within(Micros::from_s(60))
-            .otherwise(WILL_NOT),
+            .or_undecided(),
     ]
 }
 

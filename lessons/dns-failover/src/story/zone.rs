@@ -104,7 +104,7 @@ fn questions(_: &Params) -> Vec<Prediction<Dns>> {
             .options(yes_or_no)
             .answer(next_visit)
             .within(Micros::from_s(70))
-            .otherwise(WILL_NOT),
+            .or_undecided(),
     ]
 }
 

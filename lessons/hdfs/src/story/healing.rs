@@ -120,7 +120,7 @@ fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
             })
             .answer(waits_for_death)
             .within(Micros::from_s(10))
-            .otherwise(AFTER_LONG_SILENCE),
+            .or_undecided(),
         Question::<Hdfs>::new("first-copy")
             .asked_when(needs_differ)
             .options(|_| {
@@ -131,7 +131,7 @@ fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
             })
             .answer(first_copy)
             .within(Micros::from_s(5))
-            .otherwise(ONE_REPLICA),
+            .or_undecided(),
         Question::<Hdfs>::new("deleted")
             .asked_when(dead_returns)
             .options(|_| {

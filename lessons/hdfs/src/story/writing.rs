@@ -120,9 +120,6 @@ fn break_pipeline(world: &Cluster) -> Option<Input> {
     (packet.number > 1 && !is_pipeline_broken(world)).then(|| Input::node(last, NodeFault::Crash))
 }
 
-/// The first option of the question "racks". Each further option stands for one more rack.
-const ONE_RACK: usize = 0;
-
 // The options of "mid-write".
 const FAILS: usize = 0;
 const SUCCEEDS: usize = 1;
@@ -141,7 +138,7 @@ fn questions(_: &Params) -> Vec<Prediction<Hdfs>> {
             })
             .answer(racks_chosen)
             .within(Micros::from_s(1))
-            .otherwise(ONE_RACK),
+            .or_undecided(),
         Question::<Hdfs>::new("mid-write")
             .asked_when(|world, records| crashed(records) && is_pipeline_broken(world))
             .options(|_| {

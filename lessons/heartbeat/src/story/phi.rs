@@ -144,7 +144,9 @@ fn questions(params: &Params) -> Vec<Prediction<Heartbeat>> {
     let mut all = timeout::questions(params);
     all.push(
         Question::<Heartbeat>::new("patience")
-            .asked_when(|_, records| inputs(records).any(|input| *input == jitter()))
+            .asked_when(|world, records| {
+                inputs(records).any(|input| *input == jitter()) && runs(world, world.protocol().monitor())
+            })
             .options(|_| {
                 vec![
                     Text::new("less than two heartbeat intervals", "不到两个心跳间隔"),

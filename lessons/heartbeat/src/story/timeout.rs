@@ -122,13 +122,13 @@ pub fn questions(_: &Params) -> Vec<Prediction<Heartbeat>> {
             .options(who_options)
             .answer(who_suspects)
             .within(Micros::from_s(5))
-            .otherwise(NEITHER),
+            .or_undecided(),
         Question::<Heartbeat>::new("no-answers")
             .asked_when(|world, records| cut_one_way(world, records, /* heartbeats */ false))
             .options(who_options)
             .answer(who_suspects)
             .within(Micros::from_s(5))
-            .otherwise(NEITHER),
+            .or_undecided(),
         Question::<Heartbeat>::new("after-pause")
             .asked_when(|world, records| resumed(records) == Some(world.protocol().monitor()))
             .options(|_| vec![Text::new("nobody", "谁也不怀疑"), Text::new("one server or more", "一台或多台服务器")])
@@ -170,7 +170,6 @@ fn cut_one_way(world: &World<Heartbeat>, records: &[Record<Heartbeat>], heartbea
 const ONLY_MONITOR: usize = 0;
 const ONLY_SERVER: usize = 1;
 const BOTH: usize = 2;
-const NEITHER: usize = 3;
 
 fn who_options(_: &World<Heartbeat>) -> Vec<Text> {
     vec![

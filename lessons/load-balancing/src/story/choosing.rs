@@ -5,8 +5,8 @@
 //! instruction to the balancer. In a card's pins, `seen` holds the world and the events since the previous card.
 
 use super::{
-    ABOUT_AVERAGE, Card, REPLAY_SPAN, S1, S2, SAMPLE, Script, b1, failures_text, injects, instruct, picks,
-    server_facts, share_answer, share_options,
+    Card, REPLAY_SPAN, S1, S2, SAMPLE, Script, b1, failures_text, injects, instruct, picks, server_facts, share_answer,
+    share_options,
 };
 use crate::BalancingLesson as This;
 use crate::parts::{LONGEST_QUEUE, S3, Site, Step, backend, balancer, chosen, next_pair, totals};
@@ -129,13 +129,13 @@ fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
             .options(|world| world.protocol().server_ids().map(|id| Text::same(format!("S{id}"))).collect())
             .answer(|_, records| chosen(records).map(NodeId::index))
             .within(Micros::from_s(20))
-            .otherwise(S1.index()),
+            .or_undecided(),
         Question::<Balancing>::new("slow")
             .asked_when(|world, records| injects(records, S3, SLOW) && picks(world) < EARLY_PICKS)
             .options(share_options)
             .answer(|world, _| share_answer(world, S3))
             .within(Micros::from_s(200))
-            .otherwise(ABOUT_AVERAGE),
+            .or_undecided(),
     ]
 }
 

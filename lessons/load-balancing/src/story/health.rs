@@ -1,8 +1,8 @@
 //! Probes find a crashed server, miss one that fails quickly, and condemn all when the database is down.
 
 use super::{
-    ABOUT_AVERAGE, Card, REPLAY_SPAN, S1, S2, SAMPLE, Script, b1, failures_text, injects, instruct, others, picks,
-    server_facts, share_answer, share_options,
+    Card, REPLAY_SPAN, S1, S2, SAMPLE, Script, b1, failures_text, injects, instruct, others, picks, server_facts,
+    share_answer, share_options,
 };
 use crate::BalancingLesson as This;
 use crate::parts::{S3, Site, Step, backend, balancer};
@@ -11,7 +11,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::{Params, Prediction, Seen};
-use kit::{Question, crash, find_in_notes, given, is_down, on_note, sent, track};
+use kit::{Question, crash, given, is_down, noted, on_note, sent, track};
 
 pub const SCRIPT: Script =
     Script::new("health", track!("Health checks", "健康检查", ["mode" = "health"]), CARDS, questions);
@@ -130,12 +130,11 @@ fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
             })
             .options(|_| vec![Text::new("fewer than 12", "少于 12 个"), Text::new("12 or more", "12 个或更多")])
             .answer(|world, _| {
-                backend(world, S3)
-                    .filter(|it| !it.up)
-                    .map(|it| if it.failed + it.open >= 12 { TWELVE_OR_MORE } else { FEWER_THAN_TWELVE })
+                let s3 = backend(world, S3)?;
+                if s3.failed + s3.open >= 12 { Some(TWELVE_OR_MORE) } else { (!s3.up).then_some(FEWER_THAN_TWELVE) }
             })
             .within(Micros::from_s(60))
-            .otherwise(TWELVE_OR_MORE),
+            .or_undecided(),
         Question::<Balancing>::new("liar")
             .asked_when(|world, records| {
                 injects(records, S2, QUICK_ERRORS) && passive_check_is_off(world) && picks(world) < 20
@@ -143,7 +142,7 @@ fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
             .options(share_options)
             .answer(|world, _| share_answer(world, S2))
             .within(Micros::from_s(200))
-            .otherwise(ABOUT_AVERAGE),
+            .or_undecided(),
         Question::<Balancing>::new("pages")
             .asked_when(|world, records| {
                 injects(records, world.protocol().database(), NodeFault::Crash)
@@ -155,14 +154,11 @@ fn questions(_: &Params) -> Vec<Prediction<Balancing>> {
                     Text::new("They still reach the servers.", "仍然发往服务器。"),
                 ]
             })
-            .answer(|_, records| {
-                find_in_notes(records, |_, note| match note {
-                    Note::NoServer => Some(REFUSED),
-                    Note::Panic(true) => Some(STILL_ROUTED),
-                    _ => None,
-                })
+            .answer(|world, records| {
+                let refuses = noted(records, |_, note| matches!(note, Note::NoServer));
+                if refuses { Some(REFUSED) } else { balancer(world)?.panics.then_some(STILL_ROUTED) }
             })
             .within(Micros::from_s(60))
-            .otherwise(STILL_ROUTED),
+            .or_undecided(),
     ]
 }

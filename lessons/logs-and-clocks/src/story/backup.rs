@@ -100,7 +100,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(options)
             .answer(total_answer)
             .within(Micros::from_s(5))
-            .otherwise(EXACT),
+            .or_undecided(),
         Question::<Clocks>::new("sum-by-hybrid")
             .asked_when(|world, records| {
                 is_payment(world, records)
@@ -111,7 +111,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(options)
             .answer(total_answer)
             .within(Micros::from_s(5))
-            .otherwise(EXACT),
+            .or_undecided(),
     ]
 }
 

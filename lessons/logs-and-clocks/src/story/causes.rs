@@ -91,7 +91,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(|_| vec![Text::new("the payment", "付款"), Text::new("the receipt", "收款")])
             .answer(first_line)
             .within(Micros::from_s(5))
-            .otherwise(PAYMENT_FIRST),
+            .or_undecided(),
         Question::<Clocks>::new("where-listed")
             .asked_when(|world, records| {
                 let entry = written(world, records);
@@ -101,7 +101,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(|_| vec![Text::new("at the end", "在末尾"), Text::new("further up", "在更靠前的地方")])
             .answer(where_listed)
             .within(Micros::from_s(5))
-            .otherwise(AT_THE_END),
+            .or_undecided(),
         vector_question("next-vector"),
     ]
 }

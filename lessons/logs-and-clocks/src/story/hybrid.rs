@@ -74,13 +74,13 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(options)
             .answer(adopted_time)
             .within(Micros::from_s(5))
-            .otherwise(OWN_TIME),
+            .or_undecided(),
         Question::<Clocks>::new("an-hour-ahead")
             .asked_when(|world, records| payment_ahead_us(world, records) >= ABSURD_US && loses_nothing(world))
             .options(options)
             .answer(adopted_time)
             .within(Micros::from_s(5))
-            .otherwise(OWN_TIME),
+            .or_undecided(),
     ]
 }
 

@@ -85,9 +85,6 @@ fn compare(world: &World<Clocks>, bank: NodeId) -> Option<Input> {
     is_due.then(|| ask(collector, &Request::Compare([(bank, 1), RECEIPT])))
 }
 
-// The first option of "next-number".
-const TIME_ONE: usize = 0;
-
 fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
     vec![
         Question::<Clocks>::new("next-number")
@@ -99,7 +96,7 @@ fn questions(_: &Params) -> Vec<Prediction<Clocks>> {
             .options(|_| ["1", "2", "3"].map(|it| Text::new(it, it)).into())
             .answer(next_number)
             .within(Micros::from_s(5))
-            .otherwise(TIME_ONE),
+            .or_undecided(),
         vector_question("merged-vector"),
     ]
 }

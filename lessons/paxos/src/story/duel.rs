@@ -172,7 +172,7 @@ fn first_try<const PROPOSER: u16>(id: &'static str) -> Prediction<Paxos> {
             })
         })
         .within(Micros::from_s(1))
-        .otherwise(GIVEN_UP)
+        .or_undecided()
 }
 
 fn playground() -> Playground<Paxos> {

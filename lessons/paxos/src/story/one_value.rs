@@ -11,7 +11,7 @@ use super::{
     learner, prepare, preparer, prepares, promise, proposed, proposer, quorum,
 };
 use crate::PaxosLesson as This;
-use crate::protocol::{Decree, LEADER_ROLE, Message, Note, Paxos, Request, Value};
+use crate::protocol::{Decree, Message, Note, Paxos, Request, Value};
 use crate::view::value_words;
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, What, World};
@@ -165,12 +165,14 @@ fn completes_quorum(world: &World<Paxos>, records: Step) -> Option<usize> {
 /// The value that the proposer of the highest ballot was asked to propose, and the one that is
 /// chosen.
 fn own_and_chosen(world: &World<Paxos>) -> (Option<Value>, Option<Value>) {
-    let leader = world.player(LEADER_ROLE).and_then(|id| world.node(id)?.machine());
+    // That need not be the leader: the first proposer stays in phase 2 until it hears that its value is chosen.
+    let machines = world.protocol().proposers().filter_map(|id| world.node(id)?.machine());
+    let rival = machines.max_by_key(|machine| machine.proposer.ballot);
     let chosen = chosen(world).and_then(|vote| match vote.decree {
         Decree::Value(value) => Some(value),
         _ => None,
     });
-    (leader.and_then(|machine| machine.proposer.value), chosen)
+    (rival.and_then(|machine| machine.proposer.value), chosen)
 }
 
 fn rival_wants_other_value(world: &World<Paxos>, records: Step) -> bool {

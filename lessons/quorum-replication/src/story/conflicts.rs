@@ -64,10 +64,6 @@ fn is_apart(world: &World<Quorums>) -> bool {
     world.network().cut(S1, S2).is_some()
 }
 
-// The options of "how-many" and "how-many-left". Each index is the number of values minus one.
-const ONE_VALUE: usize = 0;
-const TWO_VALUES: usize = 1;
-
 /// A client gives up after twice the request timeout, which is five seconds at most.
 const LONGEST_WRITE: Micros = Micros::from_s(11);
 
@@ -80,13 +76,13 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
             .options(counts)
             .answer(values_left_option)
             .within(LONGEST_WRITE)
-            .otherwise(ONE_VALUE),
+            .or_undecided(),
         Question::<Quorums>::new("how-many-left")
             .asked_when(|world, records| siblings(world) > 1 && values_seen(world, records) == Some(siblings(world)))
             .options(counts)
             .answer(values_left_option)
             .within(LONGEST_WRITE)
-            .otherwise(TWO_VALUES),
+            .or_undecided(),
         unknown_outcome_question(),
     ]
 }

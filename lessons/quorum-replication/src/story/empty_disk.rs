@@ -72,9 +72,12 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
                     Text::new("only when S1 is back as well", "S1 也恢复之后才行"),
                 ]
             })
-            .answer(|_, records| noted(records, |id, note| id == S2 && *note == Note::Joined).then_some(AFTER_S3))
+            .answer(|world, records| {
+                let has_joined = noted(records, |id, note| id == S2 && *note == Note::Joined);
+                if has_joined { Some(AFTER_S3) } else { (world.slot(S2)?.disk.missing == [S1]).then_some(AFTER_S1_TOO) }
+            })
             .within(Micros::from_s(2))
-            .otherwise(AFTER_S1_TOO),
+            .or_undecided(),
         Question::<Quorums>::new("empty-answers")
             .asked_when(|world, records| {
                 let asked = asked(records);

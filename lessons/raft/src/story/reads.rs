@@ -98,10 +98,13 @@ fn questions(_: &Params) -> Vec<Prediction<Raft>> {
             })
             .answer(how_s1_reads)
             .within(Micros::from_s(1))
-            .otherwise(ASKS_OTHERS),
+            .or_undecided(),
         Question::<Raft>::new("lonely-read")
             .asked_when(|world, _| asked(world, C1) == 3 && leads(world, S1) && leads(world, S2))
-            .options(|_| vec![Text::new("nothing", "不答复"), Text::new("x = 1", "x = 1"), Text::new("x = 2", "x = 2")])
+            .options(|_| {
+                let neither = Text::new("nothing, or another value", "不答复，或答复别的值");
+                vec![neither, Text::new("x = 1", "x = 1"), Text::new("x = 2", "x = 2")]
+            })
             .answer(|world, _| value_read(world).filter(|value| *value <= LAST_OPTION))
             .within(Micros::from_ms(300))
             .otherwise(NO_ANSWER),
@@ -112,10 +115,13 @@ fn c1_begins_read(records: &[Record<Raft>]) -> bool {
     records.iter().any(|it| matches!(it.what, What::Invoked { node: C1, request, .. } if request == READ))
 }
 
-/// Decides "first-read". A read through the log leaves it open, and so counts as asking the others.
+/// Decides "first-read". S1 asks the others with a round of heartbeats, or with a log entry for the read.
 fn how_s1_reads(world: &World<Raft>, records: &[Record<Raft>]) -> Option<usize> {
     let has_answered = noted(records, |id, note| id == S1 && matches!(note, Note::ReadAnswered { client: C1, .. }));
-    if has_answered { Some(ANSWERS_AT_ONCE) } else { rounds_waited(world).map(|_| ASKS_OTHERS) }
+    let has_arrived = records.iter().any(|it| matches!(it.what, What::Delivered { from: C1, to: S1, .. }));
+    let is_logged = has_arrived && noted(records, |_, note| matches!(note, Note::Appended { .. }));
+    let asks_others = is_logged || rounds_waited(world).is_some();
+    if has_answered { Some(ANSWERS_AT_ONCE) } else { asks_others.then_some(ASKS_OTHERS) }
 }
 
 fn request_of_c1(seen: &Seen<'_, Raft>) -> Option<Subject> {

@@ -26,7 +26,7 @@ fn assert_story(track: usize, answers: [usize; 2], outcomes: [&str; 2]) {
             for frame in 0.. {
                 match drive.frame(&mut run, frame_us) {
                     Driven::Going if frame < 2_000 => {}
-                    Driven::Question => right.extend(run.answer(0).map(|it| it.right)),
+                    Driven::Question => right.extend(run.answer(0).map(|it| it.right.expect("the run answers it"))),
                     Driven::Arrived => break,
                     other => panic!("{card}, seed {seed}: {other:?} {:?}", run.script()),
                 }

@@ -70,7 +70,7 @@ fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
             .options(yes_or_no)
             .answer(repaired_before_next_failure)
             .within(Micros::from_s(300))
-            .otherwise(WILL_NOT),
+            .or_undecided(),
         Question::<Redundancy>::new("first-back")
             .asked_when(|world, _| is_backlog(world))
             .options(modules)

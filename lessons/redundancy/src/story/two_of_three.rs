@@ -130,9 +130,6 @@ fn poison(world: &Plant) -> Option<Input> {
     (is_up(world, client) && !has_poison(world)).then(|| ask(client, &Ask::Poison(VERSION_A)))
 }
 
-/// The first option of "survivors". Each index is a number of modules.
-const NO_SURVIVOR: usize = 0;
-
 fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
     vec![
         Question::<Redundancy>::new("masked")
@@ -146,7 +143,7 @@ fn questions(_: &Params) -> Vec<Prediction<Redundancy>> {
             .options(|world| (0..=world.protocol().modules).map(|k| Text::same(k.to_string())).collect())
             .answer(|world, _| (!has_poison(world)).then(|| count(world, runs).into()))
             .within(Micros::from_s(5))
-            .otherwise(NO_SURVIVOR),
+            .or_undecided(),
     ]
 }
 

@@ -172,7 +172,7 @@ fn questions(_: &Params) -> Vec<Prediction<Retry>> {
                     .then(|| option_for_failures(service.shed, measured::total(world).attempts))
             })
             .within(Micros::from_s(4))
-            .otherwise(ONLY_A_FEW),
+            .or_undecided(),
         Question::<Retry>::new("in-the-end")
             .asked_when(all_refusals_heard)
             .options(how_many)
@@ -181,7 +181,7 @@ fn questions(_: &Params) -> Vec<Prediction<Retry>> {
                 Some(option_for_failures(total.failed, total.requests))
             })
             .within(Micros::from_s(4))
-            .otherwise(ONLY_A_FEW),
+            .or_undecided(),
     ]
 }
 

@@ -195,7 +195,7 @@ fn after_lost_request() -> Prediction<Retry> {
         })
         .answer(charged_or_over)
         .within(DEADLINE_MAX)
-        .otherwise(NOT_CHARGED)
+        .or_undecided()
 }
 
 fn after_lost_reply() -> Prediction<Retry> {
@@ -236,7 +236,7 @@ fn while_down() -> Prediction<Retry> {
             })
         })
         .within(Micros::from_s(10))
-        .otherwise(FAILED)
+        .or_undecided()
 }
 
 /// A reply is lost, and the client asks again, with a key or without one.

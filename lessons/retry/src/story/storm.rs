@@ -127,7 +127,7 @@ fn who_stops_first() -> Prediction<Retry> {
             })
         })
         .within(Micros::from_s(10))
-        .otherwise(ATTEMPTS_RUN_OUT)
+        .or_undecided()
 }
 
 fn does_it_recover() -> Prediction<Retry> {

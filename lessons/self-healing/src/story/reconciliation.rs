@@ -120,7 +120,7 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
                 vec![
                     Text::new("its plan is accepted", "它的计划被接受"),
                     Text::new("its plan is rejected", "它的计划被拒绝"),
-                    Text::new("it proposes nothing", "它不提交计划"),
+                    Text::new("the store gets no plan from it", "存储收不到它的计划"),
                 ]
             })
             .answer(|_, records| {

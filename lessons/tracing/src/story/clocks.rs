@@ -156,7 +156,7 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(how_long_f)
             .within(Micros::from_s(5))
-            .otherwise(TRUE_LENGTH),
+            .or_undecided(),
     ]
 }
 

@@ -117,7 +117,7 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             .options(|_| vec![Text::new("yes", "会"), Text::new("no", "不会")])
             .answer(next_error)
             .within(Micros::from_s(10))
-            .otherwise(UNRECORDED),
+            .or_undecided(),
     ]
 }
 

@@ -122,7 +122,7 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(next_header)
             .within(Micros::from_s(5))
-            .otherwise(NEW_SPAN),
+            .or_undecided(),
         Question::<Tracing>::new("how-long")
             .asked_when(|world, _| waits_at_database(world))
             .options(|world| {
@@ -134,7 +134,7 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(how_long)
             .within(Micros::from_s(5))
-            .otherwise(MUCH_LONGER),
+            .or_undecided(),
         Question::<Tracing>::new("whose-span")
             .asked_when(|world, records| {
                 is_ordered(world, records) && world.network().settings(ORDERS, DATABASE).latency == LONG_DELAY
@@ -147,7 +147,7 @@ fn questions(_: &Params) -> Vec<Prediction<Tracing>> {
             })
             .answer(whose_span)
             .within(Micros::from_s(5))
-            .otherwise(ONLY_IN_CALL),
+            .or_undecided(),
     ]
 }
 

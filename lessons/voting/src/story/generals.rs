@@ -139,13 +139,13 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
             .options(outcomes)
             .answer(actual_outcome)
             .within(Micros::from_s(10))
-            .otherwise(ALL_RETREAT),
+            .or_undecided(),
         Question::<Voting>::new("lying-commander")
             .asked_when(lied::<COMMANDER>)
             .options(outcomes)
             .answer(actual_outcome)
             .within(Micros::from_s(10))
-            .otherwise(ALL_RETREAT),
+            .or_undecided(),
     ]
 }
 

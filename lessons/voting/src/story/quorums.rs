@@ -206,7 +206,7 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
             .options(whether_it_passes)
             .answer(passes)
             .within(Micros::from_s(10))
-            .otherwise(DOES_NOT_PASS),
+            .or_undecided(),
         Question::<Voting>::new("stale-copy")
             .asked_when(read)
             .options(which_version)

@@ -170,13 +170,13 @@ fn questions(_: &Params) -> Vec<Prediction<Voting>> {
             .options(options)
             .answer(answer)
             .within(Micros::from_s(10))
-            .otherwise(RETREATS),
+            .or_undecided(),
         Question::<Voting>::new("second-tie")
             .asked_when(is_tied::<LIEUTENANT>)
             .options(options)
             .answer(answer)
             .within(Micros::from_s(10))
-            .otherwise(RETREATS),
+            .or_undecided(),
     ]
 }
 

@@ -2,10 +2,10 @@
 //!
 //! The style sheet numbers the questions and the answers, so both must come in the same order.
 
-use crate::i18n::{Lang, fill};
-use crate::session::PredictionView;
-use crate::strings::{ReadingStrings, Strings};
+use crate::i18n::Lang;
+use crate::strings::ReadingStrings;
 use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
+use crate::ui::model::prose::answer_sentence;
 use crate::ui::model::reading::Passage;
 use yew::prelude::*;
 
@@ -16,7 +16,7 @@ pub(super) fn answer_key<'a>(passages: impl Iterator<Item = &'a Passage>, prose:
         Passage::Card(card) => entry(prose, &format!("prompt.{}", card.id), None),
         Passage::Question(question) => {
             let prediction = &question.view;
-            entry(prose, &format!("predict.{}", prediction.id), right_option_sentence(prediction, lang))
+            entry(prose, &format!("predict.{}", prediction.id), answer_sentence(prediction, lang))
         }
     });
     let quiz_answers = prose.under("quiz.").filter_map(|(section_id, ..)| entry(prose, section_id, None));
@@ -40,10 +40,4 @@ fn entry(prose: Prose, section_id: &str, right_option: Option<String>) -> Option
             { prose_text(parts.answer) }
         </li>
     })
-}
-
-/// The sentence that says which option of a prediction came true.
-fn right_option_sentence(prediction: &PredictionView, lang: Lang) -> Option<String> {
-    let option = prediction.options.get(prediction.answer?.right)?;
-    Some(fill(Strings::of(lang).actions().predict_answer, &[option.get(lang)]))
 }

@@ -1,12 +1,12 @@
 //! The questions of the page. Nothing is locked or graded.
 
 use super::figure::Drawing;
-use crate::i18n::fill;
 use crate::session::Answer;
 use crate::strings::ReadingStrings;
 use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::column::predict::option_look;
+use crate::ui::model::prose::answer_sentence;
 use crate::ui::model::reading::Question;
 use crate::ui::widgets::icons::icon;
 use std::rc::Rc;
@@ -61,9 +61,10 @@ pub fn Prediction(PredictionProps { question, prose }: &PredictionProps) -> Html
     let (lang, strings, chosen) = (prefs.lang(), ReadingStrings::of(prefs.lang()), use_state(|| None::<usize>));
     let (title, html) = prose.get(&format!("predict.{}", question.id)).unwrap_or_default();
     let parts = QuestionProse::parse(html);
-    let right = question.answer.map_or(0, |answer| answer.right);
+    let right = question.answer.and_then(|answer| answer.right);
+    let answer = chosen.zip(question.answer).map(|(chosen, answer)| Answer { chosen, ..answer });
     let options = question.options.iter().enumerate().map(|(index, text)| {
-        let (class, sign) = option_look(index, chosen.map(|chosen| Answer { chosen, right }), parts.is_luck());
+        let (class, sign) = option_look(index, answer, parts.is_luck());
         let set = chosen.setter();
         html! {
             <li><button type="button" {class} onclick={move |_| set.set(Some(index))}>{ sign.map(icon) }{ text.get(lang) }</button></li>
@@ -76,14 +77,15 @@ pub fn Prediction(PredictionProps { question, prose }: &PredictionProps) -> Html
     let actions = prefs.strings().actions();
     let (hit, miss) =
         if parts.is_luck() { (actions.predict_lucky, actions.predict_unlucky) } else { (strings.right, strings.wrong) };
-    let verdict = chosen.map(|chosen| if chosen == right { hit } else { miss });
-    let outcome = question.options.get(right).map(|text| fill(actions.predict_answer, &[text.get(lang)]));
+    let verdict = chosen.zip(right).map(|(chosen, right)| if chosen == right { hit } else { miss });
     html! {
         <Disclosure {title} asked={parts.question} {figure} is_open={chosen.is_some()}
             options={html! { <>{ options }<p class="unseen" role="status">{ verdict }</p></> }}>
-            <p><strong>{ verdict }</strong>{ " " }{ outcome }</p>
-            { chosen.filter(|chosen| *chosen != right).and_then(|chosen| parts.feedback_on(chosen)).map(prose_text) }
-            { prose_text(parts.answer) }
+            <p><strong>{ verdict }</strong>{ " " }{ answer_sentence(question, lang) }</p>
+            if let Some(right) = right {
+                { chosen.filter(|chosen| *chosen != right).and_then(|chosen| parts.feedback_on(chosen)).map(prose_text) }
+                { prose_text(parts.answer) }
+            }
         </Disclosure>
     }
 }

@@ -14,6 +14,7 @@ use crate::ui::model::modes::{Mode, PRACTICE_TAB, STORY_TAB};
 use crate::ui::model::player::LessonModel;
 use crate::ui::model::player::cards::{self, INTRODUCTION};
 use crate::ui::model::player::questions::NO_OPTION;
+use crate::ui::model::prose::answer_sentence;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
@@ -146,20 +147,20 @@ fn question(view: &View) -> Option<Html> {
             </li>
         }
     });
-    let right_option = question.answer.and_then(|answer| question.options.get(answer.right));
-    let (next, label) = match right_option {
+    let outcome = parts.outcome(question, view.lang);
+    let (next, label) = match outcome {
         Some(_) => (Command::DismissQuestion, view.strings.actions().predict_go_on),
         None => (Command::Answer(NO_OPTION), view.strings.more().predict_show),
     };
     Some(html! {
         <section class="predict hall__question" tabindex="-1" aria-labelledby="predict-title">
             <h2 id="predict-title">{ title }</h2>
-            if right_option.is_none() { { prose_text(parts.question) } }
+            if outcome.is_none() { { prose_text(parts.question) } }
             <ol class="predict__options">{ for options }</ol>
             <div class="predict__outcome">
-                if let Some(option) = right_option {
-                    <p><strong>{ fill(view.strings.actions().predict_answer, &[option.get(view.lang)]) }</strong></p>
-                    { prose_text(parts.answer) }
+                if let Some(outcome) = outcome {
+                    <p><strong>{ answer_sentence(question, view.lang) }</strong></p>
+                    { prose_text(outcome.reason) }
                 }
             </div>
             <button type="button" class="btn btn--primary predict__go" title="Page Down" onclick={view.send(next)}>{ label }</button>

@@ -104,7 +104,7 @@ fn card(player: &RunPlayer) -> Option<String> {
         // The question's title has the focus, and is spoken for that.
         let Some(outcome) = parts.outcome(question, lang) else { return Some(spoken(parts.question)) };
         let feedback = outcome.feedback.unwrap_or_default();
-        return Some(spoken(&[outcome.verdict, &outcome.result, feedback, parts.answer].join(" ")));
+        return Some(spoken(&[outcome.verdict, &outcome.result, feedback, outcome.reason].join(" ")));
     }
     match cards::playback_state(player) {
         _ if player.is_free() || player.modes.tab() != STORY_TAB => return None,

@@ -49,7 +49,7 @@ fn every_story_is_read_as_the_page_plays_it_and_each_figure_is_legible() {
                     }
                     Passage::Question(question) => {
                         let view = &question.view;
-                        assert!(view.answer.unwrap().right < view.options.len(), "{id}: {}", view.id);
+                        assert!(view.answer.unwrap().right.unwrap() < view.options.len(), "{id}: {}", view.id);
                     }
                 }
             }

@@ -185,8 +185,11 @@ pub struct BranchInfo {
 pub struct Answer {
     /// The index of the option that the learner chose; out of range if they only asked to see the answer.
     pub chosen: usize,
-    /// The option that comes true.
-    pub right: usize,
+    /// The option that comes true; `None` if the run does not decide the question.
+    pub right: Option<usize>,
+    /// If nothing happened that answers the question: for how long the copy ran ahead. `right` is then the question's
+    /// default, which is true only of that time.
+    pub waited: Option<Micros>,
 }
 
 /// A question at the present moment.

@@ -196,8 +196,8 @@ pub struct Prediction<P: Protocol> {
     pub decided: fn(&World<P>, &[Record<P>]) -> Option<usize>,
     /// How far to run ahead at most.
     pub horizon: Micros,
-    /// The option when nothing was decided by then.
-    pub otherwise: usize,
+    /// The option when nothing was decided by then, if one is true of every such run.
+    pub otherwise: Option<usize>,
 }
 
 /// A task. Its words are in the lesson's prose under `task.<id>`.

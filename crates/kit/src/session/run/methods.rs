@@ -418,8 +418,7 @@ impl Session {
     /// Answers the question at the present moment.
     pub fn answer(&mut self, option: usize) -> Option<Answer> {
         let index = self.question_here()?;
-        let right = self.state.world.decide(index, self.now);
-        let answer = Answer { chosen: option, right };
+        let answer = self.state.world.answer(index, option, self.now);
         self.answers.insert((index, self.state.at.steps), answer);
         Some(answer)
     }

@@ -9,7 +9,7 @@ use super::trace::{Trace, kind_of};
 use super::world_view::WorldView;
 use crate::board::{Ending, History};
 use crate::scene::Subject;
-use crate::session::api::views::{EventKind, StoryView, TaskView, TimelineMark};
+use crate::session::api::views::{Answer, EventKind, StoryView, TaskView, TimelineMark};
 use crate::session::lesson::declarations::{MarkKind, Prediction, StoryStep, TaskCondition};
 use crate::session::lesson::params::{Param, Params};
 use crate::session::lesson::recent_events::{Seen, SeenMessage};
@@ -67,7 +67,7 @@ pub(crate) trait MonitoredWorld: WorldView + Any {
     /// The name of a question, and its options now.
     fn question(&self, index: usize) -> (&'static str, Vec<Text>);
     /// Runs a copy ahead from the time `now`, without further acts, until a question is decided.
-    fn decide(&self, index: usize, now: Micros) -> usize;
+    fn answer(&self, index: usize, chosen: usize, now: Micros) -> Answer;
     /// The goal of the nth task that fits the run.
     fn goal(&self, nth: usize) -> Goal<'_>;
     /// Watches the goal of the lesson's task with this index as the nth goal, before the first step.
@@ -381,16 +381,16 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
         (prediction.id, (prediction.options)(&self.world))
     }
 
-    fn decide(&self, index: usize, now: Micros) -> usize {
+    fn answer(&self, index: usize, chosen: usize, now: Micros) -> Answer {
         let prediction = &self.shared.predictions[index];
         let (mut world, mut records) = (self.world.clone(), Vec::new());
         while world.step_by(now + prediction.horizon, &mut records) {
             if let Some(option) = (prediction.decided)(&world, &records) {
-                return option;
+                return Answer { chosen, right: Some(option), waited: None };
             }
             records.clear();
         }
-        prediction.otherwise
+        Answer { chosen, right: prediction.otherwise, waited: Some(prediction.horizon) }
     }
 
     fn goal(&self, nth: usize) -> Goal<'_> {
