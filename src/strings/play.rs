@@ -122,6 +122,7 @@ tables! {
     you_are: "You are {0}.", "你是 {0}。";
     see_as_note: "You see only your own state and what has reached you. Cause a fault with “Break or send”. Can you tell from here what it was?", "你只能看到自己的状态和收到的消息。用“故障与请求”制造一个故障：从这里能看出是什么故障吗？";
     see_all: "See everything", "回到全局视角";
+    see_story: "Back to the story", "回到讲解";
     add_to_story: "Add to my story", "加入我的故事";
     lecture_story: "Story {0} of {1}", "故事 {0} / {1}";
     lecture_playground: "playground", "试验场";

@@ -11,6 +11,7 @@ use super::idea::{self, is_idea, turns};
 use super::outlook::stored;
 use super::properties::{ring_now, ring_of};
 use super::story::STORY_KEY;
+use super::story::ranges::neighbours;
 use super::view::{CENTRE, FOLLOWED, tint};
 use crate::protocol::placement::{Scheme, key_hash};
 use crate::protocol::{Key, Members, Variant, View, node_label};
@@ -49,7 +50,12 @@ pub fn key(world: &World<Ch>) -> u64 {
 }
 
 /// The keys that are drawn with their names: the story's, and any of the first `FOLLOWED` that is stored or requested.
+/// The neighbours of *Key ranges* replace them, since the name of k7 would cover that of k4.
 fn named_keys(world: &World<Ch>) -> Vec<Key> {
+    let neighbours = neighbours(world);
+    if !neighbours.is_empty() {
+        return neighbours;
+    }
     let keys = idea::keys(world).into_iter().map(|(key, _)| key);
     let others = keys.filter(|key| *key != STORY_KEY && key.0 < FOLLOWED);
     [STORY_KEY].into_iter().chain(others).collect()
@@ -391,8 +397,9 @@ fn ticks(config: &Ch, members: &[NodeId], only: Option<NodeId>) -> Vec<Mark> {
 fn key_dots(world: &World<Ch>) -> Vec<Mark> {
     let ring = ring_now(world);
     let mut marks = Vec::new();
-    let unnamed = stored(world).into_iter().filter(|key| key.0 >= FOLLOWED);
-    for key in unnamed.chain(named_keys(world)) {
+    let named = named_keys(world);
+    let unnamed = stored(world).into_iter().filter(|key| !named.contains(key));
+    for key in unnamed.chain(named.iter().copied()) {
         let place = turns(key_hash(&key.to_string()));
         let owner = ring.and_then(|ring| ring.owner(key));
         marks.push(Mark::Dot {
@@ -400,7 +407,7 @@ fn key_dots(world: &World<Ch>) -> Vec<Mark> {
             radius: 5.0,
             tint: owner.map_or(Tint::NEUTRAL, tint),
         });
-        if key.0 < FOLLOWED {
+        if named.contains(&key) {
             let names_at = DOTS_AT - 16.0;
             let at = on_circle(CENTRE, names_at, place);
             marks.push(label(at, key.to_string(), Tint::NEUTRAL));

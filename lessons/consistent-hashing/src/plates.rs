@@ -9,6 +9,7 @@ use super::idea::{self, is_idea};
 use super::properties::ring_now;
 use super::ranges;
 use super::story::STORY_KEY;
+use super::story::ranges::neighbours;
 use super::story::virtual_nodes::gained;
 use super::view::{self, CENTRE, FOLLOWED};
 use crate::protocol::{Key, Node, Op, Timer};
@@ -299,5 +300,5 @@ fn storage(world: &World<Ch>, id: NodeId, slot: &Slot<Ch>, lang: Lang, facts: &m
 fn key_in_focus(world: &World<Ch>) -> Key {
     let nodes = world.slots().iter().filter_map(|slot| slot.node.as_ref());
     let mut asked = nodes.filter_map(|node| Some(Node::client(node)?.waiting?.op.key()));
-    asked.find(|key| key.0 < FOLLOWED).unwrap_or(STORY_KEY)
+    asked.find(|key| key.0 < FOLLOWED || neighbours(world).contains(key)).unwrap_or(STORY_KEY)
 }

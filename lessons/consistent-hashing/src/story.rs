@@ -6,7 +6,7 @@
 //! first one, with three nodes and one point each.
 
 pub mod idea;
-mod ranges;
+pub mod ranges;
 mod system;
 pub mod virtual_nodes;
 

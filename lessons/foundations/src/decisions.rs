@@ -3,7 +3,7 @@
 use crate::protocol::{Bit, Consensus, Disk, NODES};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
-use kit::is_down;
+use kit::is_awake;
 
 pub const N1: NodeId = NODES[0];
 pub const N2: NodeId = NODES[1];
@@ -49,9 +49,9 @@ pub fn has_anybody_decided(world: &World<Consensus>) -> bool {
     world.ids().any(|id| decision(world, id).is_some())
 }
 
-/// Whether some node has decided, and all that have not are down.
+/// Whether some node has decided, and all that have not are down or paused.
 pub fn have_all_decided(world: &World<Consensus>) -> bool {
-    has_anybody_decided(world) && deciders(world, None).all(|id| is_down(world, id))
+    has_anybody_decided(world) && deciders(world, None).all(|id| !is_awake(world, id))
 }
 
 /// A node's round; zero before the first.

@@ -1,11 +1,11 @@
-//! Says who has decided, and whom the others can still hear.
+//! Says who has decided, and what keeps each of the others from it.
 
-use crate::decisions::{deciders, disagreement, has_anybody_begun, name, names};
-use crate::protocol::{Consensus, Mode};
+use crate::decisions::{deciders, decision, disagreement, disk, has_anybody_begun, name, names};
+use crate::protocol::{Bit, Consensus, Mode, NODES, Tie};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
-use kit::{can_deliver, is_awake};
+use kit::{can_deliver, is_awake, is_down};
 
 pub fn outlook(world: &World<Consensus>, lang: Lang) -> Outlook {
     if let Some((for_zero, for_one)) = disagreement(world) {
@@ -29,43 +29,101 @@ pub fn outlook(world: &World<Consensus>, lang: Lang) -> Outlook {
         );
         return Outlook::new(None, sentence);
     };
-    Outlook::new(Some(waiting), situation(world, waiting, lang))
+    let value = world.ids().find_map(|id| decision(world, id));
+    let decided = |value: Bit| {
+        say!(lang, "{} decided {value}.", "{} 已决定 {value}。", names(deciders(world, Some(value)), lang))
+    };
+    let mut sentences = Vec::from_iter(value.map(decided));
+    let mut unhindered = Vec::new();
+    for id in deciders(world, None) {
+        match obstacle(world, id, lang) {
+            Some(sentence) => sentences.push(sentence),
+            None => unhindered.push(id),
+        }
+    }
+    sentences.extend(prospect(world, &unhindered, lang));
+    Outlook::new(Some(waiting), sentences.join(lang.pick(" ", "")))
 }
 
-/// What a node that has not decided is waiting for.
-fn situation(world: &World<Consensus>, id: NodeId, lang: Lang) -> String {
+/// The fault that keeps an undecided node from going on, if there is one.
+fn obstacle(world: &World<Consensus>, id: NodeId, lang: Lang) -> Option<String> {
     let who = name(id);
-    let Some(node) = world.node(id).filter(|_| is_awake(world, id)) else {
-        return say!(lang, "{who} has not decided, and is not running.", "{who} 还没有决定，而且不在运行。");
-    };
-    let unheard = || node.unheard().filter(|other| *other != id);
-    let silent = Vec::from_iter(unheard().filter(|other| !can_deliver(world, *other, id)));
-    let (lacking, unreachable) = (names(unheard(), lang), names(silent.iter().copied(), lang));
-    match (world.protocol().mode, silent.len()) {
-        (Mode::All, 0) => say!(
+    if !is_awake(world, id) {
+        let state = if is_down(world, id) { lang.pick("down", "崩溃") } else { lang.pick("paused", "暂停") };
+        return Some(say!(lang, "{who} is {state}, and has not decided.", "{who} 已{state}，还没有决定。"));
+    }
+    let withheld = names(unheard(world, id).filter(|other| !can_tell(world, *other, id)), lang);
+    let heard = names(senders(world, id), lang);
+    match world.protocol().mode {
+        Mode::All if withheld.is_empty() => None,
+        Mode::All => Some(say!(
+            lang,
+            "{who} needs all three values, but cannot get one from {withheld}.",
+            "{who} 需要全部三个值，却得不到 {withheld} 的值。"
+        )),
+        Mode::Timeout => None,
+        Mode::Rounds if can_go_on(world, id, NODES.len()) => None,
+        Mode::Rounds if heard.is_empty() => Some(say!(
+            lang,
+            "{who} needs to hear one other node, but no new message can reach it.",
+            "{who} 需要收到另一个节点的消息，但新消息无法到达它。"
+        )),
+        Mode::Rounds => Some(say!(
+            lang,
+            "{who} hears only {heard}, which cannot go on.",
+            "{who} 只能收到 {heard} 的消息，而对方无法继续。"
+        )),
+    }
+}
+
+/// How the undecided nodes go on that no fault holds up. `None` if there are none.
+fn prospect(world: &World<Consensus>, unhindered: &[NodeId], lang: Lang) -> Option<String> {
+    let first = *unhindered.first()?;
+    let who = name(first);
+    let lacking = names(unheard(world, first), lang);
+    let keeps_value = |id: &NodeId| world.protocol().tie_of(disk(world, *id)) == Tie::Keep;
+    let is_pair = unhindered.len() == 2 && deciders(world, None).count() == NODES.len();
+    Some(match world.protocol().mode {
+        Mode::All => say!(
             lang,
             "{who} needs all three values, and still waits for {lacking}.",
             "{who} 需要全部三个值，仍在等待 {lacking}。"
         ),
-        (Mode::All, _) => say!(
-            lang,
-            "{who} needs all three values, but no new message from {unreachable} can reach it.",
-            "{who} 需要全部三个值，但 {unreachable} 的新消息无法到达它。"
-        ),
-        (Mode::Timeout, _) => say!(
+        Mode::Timeout => say!(
             lang,
             "{who} lacks the value of {lacking}. Once it has begun, it waits only until its timeout.",
             "{who} 还缺 {lacking} 的值。它开始之后，只会等到超时为止。"
         ),
-        (Mode::Rounds, 2) => say!(
+        Mode::Rounds if is_pair && unhindered.iter().all(keeps_value) => say!(
             lang,
-            "{who} needs to hear one other node, but no new message can reach it.",
-            "{who} 需要收到另一个节点的消息，但新消息无法到达它。"
+            "{} go on, but each keeps its value in a tie. So if their values differ, they can tie for ever.",
+            "{} 仍在继续，但平局时各自保留自己的值。所以只要两个值不同，它们就可能永远打平。",
+            names(unhindered.iter().copied(), lang)
         ),
-        (Mode::Rounds, _) => say!(
+        Mode::Rounds => say!(
             lang,
             "{who} has not decided. In each phase, it goes on with the first message that it gets.",
             "{who} 还没有决定。在每个阶段，它一收到第一条消息就继续。"
         ),
-    }
+    })
+}
+
+/// Whether a node in the rounds keeps getting news: along a chain of senders from one that has decided, or from nodes that
+/// hear each other in a circle. A chain with as many `links` as there are nodes contains such a circle.
+fn can_go_on(world: &World<Consensus>, id: NodeId, links: usize) -> bool {
+    links == 0 || decision(world, id).is_some() || senders(world, id).any(|other| can_go_on(world, other, links - 1))
+}
+
+/// Whether one node's value can still get to another. A node that has the other's value repeats its own only when asked.
+fn can_tell(world: &World<Consensus>, from: NodeId, to: NodeId) -> bool {
+    can_deliver(world, from, to) && (can_deliver(world, to, from) || unheard(world, from).any(|id| id == to))
+}
+
+/// The other nodes whose new messages can reach this one.
+fn senders(world: &World<Consensus>, id: NodeId) -> impl Iterator<Item = NodeId> {
+    world.ids().filter(move |other| *other != id && can_deliver(world, *other, id))
+}
+
+fn unheard(world: &World<Consensus>, id: NodeId) -> impl Iterator<Item = NodeId> {
+    world.node(id).into_iter().flat_map(|node| node.unheard()).filter(move |other| *other != id)
 }

@@ -19,6 +19,15 @@ pub fn before_card(run: &Session, card_index: usize, lang: Lang) -> Card {
     unpinned(run.card(card_index, lang).others)
 }
 
+/// Until its card is reached, keeps on the stage the nodes that it showed `before`. Otherwise a node that only waits would
+/// vanish, and come back with its next message.
+pub fn keep_actors(staging: &mut Staging, before: &Staging) {
+    let Some(card) = staging.card.as_mut().filter(|card| !card.is_reached) else { return };
+    for id in before.card.iter().flat_map(|earlier| earlier.actors(&before.scene)) {
+        kit::add_once(&mut card.others, id);
+    }
+}
+
 /// The stage at a question or the summary. It highlights the last card's nodes, and hides messages that were lost
 /// before that card. `linger` is how long a lost message usually stays visible.
 pub fn after_card(run: &Session, linger: Micros, lang: Lang) -> Staging {

@@ -101,6 +101,14 @@ async function throughQuestion({ page }, labels, answer) {
   await page.locator('.predict').waitFor({ state: 'detached' });
 }
 
+async function slowLinkStaysAtQuestion(visits) {
+  const { page } = await visits.visit({ ...LAPTOP, path: '#/lesson/foundations?story=silence&card=slow' });
+  await page.locator('.story__step[data-story=slow]').waitFor();
+  await page.locator('.story__onward').click();
+  await page.locator('.predict').waitFor();
+  assert.equal(await page.$eval('.link--poor .link__wire', (it) => getComputedStyle(it).opacity), '1');
+}
+
 export default {
   async 'Reload, Back and Forward come back to the moment and the inspector as they were, and a discarded tab to its run'(visits) {
     const lesson = await visits.visit(AT_START);
@@ -239,6 +247,7 @@ export default {
     await page.getByRole('button', { name: 'Repair it and go on' }).click();
     await page.locator('.node--down').first().waitFor({ state: 'detached' });
     await lesson.skipTo('.story__step:not([data-story=crash])');
+    await slowLinkStaysAtQuestion(visits);
   },
 
   async 'when a property breaks time stops and the stage says what happened, unless that is switched off'(visits) {

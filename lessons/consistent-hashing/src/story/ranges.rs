@@ -53,7 +53,7 @@ const CARDS: &[Card] = &[
             vec![of_s2, latest_write(seen), cells(seen, on_ring(&OLD))]
         }),
     Card::new("neighbours", |_, records| noted(records, |_, note| is_last_read(note)))
-        .only_if(has_own_sizes)
+        .only_if(|params| has_own_sizes(&This::protocol(params)))
         .act(read_next)
         .pins(|seen| {
             let reads = seen.all_carrying(|it| matches!(it, Message::Read { .. }));
@@ -61,25 +61,33 @@ const CARDS: &[Card] = &[
         })
         .offer_replay(given!["scheme" = "ring"], |world, lang| spread(world, &READ, lang)),
     Card::new("rising", |world, _| are_stored(world, &RISING))
-        .only_if(has_own_sizes)
+        .only_if(|params| has_own_sizes(&This::protocol(params)))
         .act(|world| write_up_to(world, *RISING.end()))
         .fast_forward()
         .pins(|seen| rising_pins(seen, &RISING)),
-    Card::new("split", |world, _| is_split(world)).only_if(has_own_sizes).act(split).pins(|seen| {
-        let transfer = seen.carrying(|it| matches!(it, Message::Transfer(..) | Message::Handover(..)));
-        vec![cells(seen, in_ranges(&MOVED)), transfer, seen.facts(&member_ids(seen), "keys")]
-    }),
+    Card::new("split", |world, _| is_split(world))
+        .only_if(|params| has_own_sizes(&This::protocol(params)))
+        .act(split)
+        .pins(|seen| {
+            let transfer = seen.carrying(|it| matches!(it, Message::Transfer(..) | Message::Handover(..)));
+            vec![cells(seen, in_ranges(&MOVED)), transfer, seen.facts(&member_ids(seen), "keys")]
+        }),
     Card::new("hot-again", |world, _| are_stored(world, &RISING_ON))
-        .only_if(has_own_sizes)
+        .only_if(|params| has_own_sizes(&This::protocol(params)))
         .act(|world| write_up_to(world, *RISING_ON.end()))
         .fast_forward()
         .pins(|seen| rising_pins(seen, &RISING_ON)),
 ];
 
 /// The later cards name keys and nodes, and so are true only with the sizes of the story's own settings.
-fn has_own_sizes(params: &Params) -> bool {
-    let config = This::protocol(params);
+fn has_own_sizes(config: &Ch) -> bool {
     (config.members, config.replicas) == (3, 1)
+}
+
+/// The keys that the story reads, once they are stored in a system of its sizes. Otherwise none.
+pub fn neighbours(world: &World<Ch>) -> Vec<Key> {
+    let are_there = has_own_sizes(world.protocol()) && stored(world).contains(READ.end());
+    if are_there { each(&READ).collect() } else { Vec::new() }
 }
 
 /// A pin on cells, which are drawn only for key ranges.

@@ -38,6 +38,18 @@ fn virtual_nodes_spread_the_keys_of_nodes_that_leave() {
 }
 
 #[test]
+fn the_replay_on_a_ring_names_the_keys_that_it_is_about() {
+    let card = "neighbours";
+    let run = played_to(RANGES, card);
+    let without = run.without().iter().find(|it| it.card == card).unwrap();
+    let [_, replay] = without.both(&run, ENTRY.open).unwrap();
+    let scene = replay.scene(Micros::ZERO, Lang::En);
+    for key in ["k5", "k6", "k7"] {
+        assert!(scene.backdrop.iter().any(|mark| matches!(mark, Mark::Label { text, .. } if text == key)), "{key}");
+    }
+}
+
+#[test]
 fn the_keys_that_moved_are_circled() {
     for (track, card, moved) in [(IDEA, "places", 0), (IDEA, "newcomer", 1), (VIRTUAL_NODES, "even-again", 12)] {
         let scene = played_to(track, card).scene(Micros::ZERO, Lang::En);

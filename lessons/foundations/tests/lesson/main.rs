@@ -1,6 +1,7 @@
 //! The tests that every lesson passes, and this lesson's known answers.
 #![cfg(not(target_arch = "wasm32"))]
 
+use engine::i18n::Lang;
 use engine::sim::{NodeId, What};
 use kit::given;
 use lesson_foundations::FoundationsLesson as This;
@@ -72,4 +73,59 @@ fn n1_sees_the_same_in_all_five_silences() {
     let views = silences.map(|fault| seen_by_n1(&format!("1ms {fault}; 2ms request N1 begin")));
     assert!(!views[0].is_empty() && views.iter().all(|view| *view == views[0]), "{views:?}");
     assert_ne!(seen_by_n1("2ms request N1 begin"), views[0]);
+}
+
+/// What the account says after *Now:* at the end of this script.
+fn now(settings: &[kit::Setting], script: &str) -> String {
+    let played = testkit::played::<This>(settings, 1, script);
+    kit::session::outlook(&played.run, Lang::En).expect("the lesson has an outlook").sentence
+}
+
+#[test]
+fn now_says_who_has_decided_and_what_holds_up_each_other_node() {
+    let check = |settings: &[kit::Setting], faults: &str, expected: &[&str]| {
+        let sentence = now(settings, &format!("{faults}; 10ms request N2 begin; 10s end"));
+        assert!(expected.iter().all(|words| sentence.contains(words)), "{faults}: {sentence}");
+    };
+    let zero: &[kit::Setting] = given!["mode" = "rounds", "tie" = "zero"];
+    check(zero, "1ms crash N3; 1ms cut N1>N2", &["N1 hears only N2", "N2 needs to hear", "N3 is down"]);
+    check(zero, "1ms crash N3", &["N1 and N2 decided 0", "N3 is down"]);
+    check(zero, "1ms pause N3", &["N1 and N2 decided 0", "N3 is paused"]);
+    check(&[], "1ms cut N3>N1", &["N2 and N3 decided 1", "cannot get one from N3"]);
+}
+
+#[test]
+fn after_a_crash_two_nodes_that_keep_their_values_tie_for_ever_and_now_says_so() {
+    let script = "1ms crash N3; 2ms request N1 begin; 20s end";
+    assert_eq!(decisions(given!["mode" = "rounds"], script), [None; 3]);
+    assert!(now(given!["mode" = "rounds"], script).contains("tie for ever"));
+}
+
+/// Each of the 64 ways to cut links in one direction, with and without a crash.
+#[test]
+fn now_says_that_a_node_goes_on_only_if_it_does() {
+    const LINKS: [&str; 6] = ["N1>N2", "N1>N3", "N2>N1", "N2>N3", "N3>N1", "N3>N2"];
+    let settings = given!["mode" = "rounds", "tie" = "zero"];
+    for (cuts, crash) in (0..64).flat_map(|cuts| [(cuts, ""), (cuts, "3ms crash N3; ")]) {
+        let cut =
+            (0..LINKS.len()).filter(|link| (cuts >> link) & 1 == 1).map(|link| format!("1ms cut {}; ", LINKS[link]));
+        let begin = "2ms request N1 begin; 2ms request N2 begin; 2ms request N3 begin";
+        let script = format!("{}{begin}; {crash}10s end", String::from_iter(cut));
+        let played = testkit::played::<This>(settings, 1, &script);
+        let sentence = kit::session::outlook(&played.run, Lang::En).unwrap().sentence;
+        for (index, slot) in played.world.slots().iter().enumerate() {
+            let name = format!("N{}", index + 1);
+            let is_stuck = slot.disk.decision.is_none() && slot.disk.position.is_none_or(|it| it.round < 5);
+            let is_called_stuck = ["is down", "needs to hear", "hears only"].map(|it| format!("{name} {it}"));
+            assert_eq!(is_called_stuck.iter().any(|it| sentence.contains(it)), is_stuck, "{script}: {sentence}");
+        }
+    }
+}
+
+#[test]
+fn a_paused_node_owes_a_decision_only_once_it_runs_again() {
+    let failed = |script: &str| testkit::played::<This>(given!["mode" = "rounds", "tie" = "zero"], 1, script).failed();
+    let paused = "1ms cut N1>N3; 1ms cut N2>N3; 1ms pause N3; 2ms request N1 begin";
+    assert!(failed(&format!("{paused}; 5s end")).is_empty());
+    assert_eq!(failed(&format!("{paused}; 5s resume N3; 7s end")), ["termination"]);
 }

@@ -22,11 +22,12 @@ pub fn picture(view: &View) -> Option<Html> {
 pub fn caption(view: &View) -> Option<Html> {
     let node = view.staging.scene.nodes.get(view.player.panels().viewpoint()?.index())?;
     let strings = PlayStrings::of(view.lang);
+    let way_out = if view.player.panels().returns_to_story() { strings.see_story } else { strings.see_all };
     Some(html! {
         <div class="as-node__caption">
             <h2>{ fill(strings.you_are, &[&node.name]) }</h2>
             <p>{ strings.see_as_note }</p>
-            <button type="button" class="btn btn--primary" data-role="see-all" onclick={view.send(Command::SeeAsNode(None))}>{ strings.see_all }</button>
+            <button type="button" class="btn btn--primary" data-role="see-all" onclick={view.send(Command::SeeAsNode(None))}>{ way_out }</button>
         </div>
     })
 }

@@ -125,6 +125,8 @@ pub fn act(player: &mut RunPlayer, inputs: &[Input]) {
     player.outbox.withdraw_return_offer();
     switching::switch(player, Event::Act { has_card: player.page == PageKind::Lesson });
     player.sandbox.on_act(inputs);
+    // After an act, *See as this node* ends by showing what came of it, and not with the story.
+    player.panels.see_as(player.panels.viewpoint(), false);
     player.questions.drop_guess();
     player.outbox.emit(Effect::RemoveStageHint);
     player.outbox.focus(Focus::AwayFromFault);

@@ -20,6 +20,8 @@ pub struct Panels {
     wants_logs: Option<bool>,
     /// The node of *See as this node*, whose picture replaces the stage.
     viewpoint: Option<NodeId>,
+    /// Whether the story follows that picture: the reader has come from it, and has not acted since.
+    returns_to_story: bool,
 }
 
 impl Panels {
@@ -64,8 +66,13 @@ impl Panels {
         self.viewpoint
     }
 
-    pub fn see_as(&mut self, node: Option<NodeId>) {
+    pub fn returns_to_story(&self) -> bool {
+        self.returns_to_story
+    }
+
+    pub fn see_as(&mut self, node: Option<NodeId>, returns_to_story: bool) {
         self.viewpoint = node;
+        self.returns_to_story = returns_to_story && node.is_some();
     }
 
     /// Enters or leaves presenter mode, with all panels closed.

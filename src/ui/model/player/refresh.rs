@@ -10,7 +10,7 @@ use super::violation::FailedProperty;
 use super::{PageKind, RunPlayer, announcer, cards, playground, switching, task_end};
 use crate::session::{Drive, Session, short};
 use crate::sim::{Input, MessageFault};
-use crate::ui::model::focus::{after_card, before_card};
+use crate::ui::model::focus::{after_card, before_card, keep_actors};
 use crate::ui::model::modes::{Authorship, Mode, PLAY_TAB, STORY_TAB};
 use crate::ui::model::prose::QuestionProse;
 use crate::ui::model::stage_tool::DELAY;
@@ -140,6 +140,9 @@ fn staging(player: &RunPlayer, run: &Session) -> Staging {
     if let Some((_, html)) = section.and_then(|id| player.prose?.get(&id)) {
         // Keep the nodes in view that the text names. Of a question, only the part before the answer counts.
         staging.show_named(QuestionProse::parse(html).question);
+    }
+    if clock.drive().is_some() {
+        keep_actors(&mut staging, &snapshot.staging);
     }
     if player.has_large_logs() {
         staging.make_way_for_logs();

@@ -9,7 +9,7 @@ use super::overlays::Overlays;
 use super::{RunPlayer, playground, seeking, skip};
 use crate::lessons::{SEED, living_run};
 use crate::sim::NodeId;
-use crate::ui::model::modes::{Event, Mode, Modes, PLAY_TAB, TASKS_TAB};
+use crate::ui::model::modes::{Event, Mode, Modes, PLAY_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::route::Route;
 use crate::ui::model::run::cell;
 use crate::ui::model::stories::task_params;
@@ -82,7 +82,7 @@ pub fn switch(player: &mut RunPlayer, event: Event) {
         other => matches!(other, Event::Tab(_) | Event::Return),
     };
     if ends_viewpoint && player.panels.viewpoint().is_some() {
-        player.panels.see_as(None);
+        player.panels.see_as(None, false);
         apply_interruptions(player);
     }
     let result = player.modes.step(event);
@@ -143,17 +143,26 @@ pub fn take_over(player: &mut RunPlayer) {
     }
 }
 
-/// Plays the run as one node sees it, or with `None` shows everything again.
+/// Plays the run as one node sees it, or with `None` shows everything again. A story is seen in a paused copy, so that
+/// nothing gives its next card away, and the reader then returns to it.
 pub fn see_as(player: &mut RunPlayer, node: Option<NodeId>) {
     player.overlays.close();
+    if node.is_none() && player.panels.returns_to_story() {
+        show_tab(player, STORY_TAB);
+        return player.outbox.focus(Focus::ContinueButton);
+    }
+    let shown = player.modes.shown();
+    let follows_story = shown.mode == Mode::Story && shown.own && shown.interrupted.is_none();
     if node.is_some() {
         take_over(player);
         player.panels.show_inspector(false);
-        if !(player.platform.prefers_reduced_motion)() {
+        if follows_story {
+            player.clock.pause(Resume::OnAct);
+        } else if !(player.platform.prefers_reduced_motion)() {
             player.clock.run();
         }
     }
-    player.panels.see_as(node);
+    player.panels.see_as(node, follows_story);
     apply_interruptions(player);
     player.outbox.focus(Focus::TrayButton);
 }

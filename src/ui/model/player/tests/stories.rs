@@ -3,10 +3,14 @@
 use super::{Page, WAIT_FRAMES};
 use crate::checks::Verdict;
 use crate::i18n::Lang;
+use crate::scene::Point;
 use crate::sim::{Input, NodeFault, NodeId};
 use crate::ui::model::cards::Showing;
 use crate::ui::model::command::Command;
+use crate::ui::model::modes::STORY_TAB;
 use crate::ui::model::player::{RunPlayer, cards};
+use crate::ui::model::story_progress::StoryId;
+use kit::board::{self, Board, Layout};
 
 #[test]
 fn a_replay_without_something_ends_otherwise_and_leads_back() {
@@ -70,4 +74,67 @@ fn an_eventually_property_is_pending_and_not_violated_while_a_majority_is_down()
     page.command(Command::Inject(Vec::from_iter((0..3).map(|id| Input::node(NodeId(id), NodeFault::Restart)))));
     page.press("request");
     assert!((0..WAIT_FRAMES).any(|_| matches!(progress(page.press("frames 1")), Verdict::Witnessed(..))));
+}
+
+/// The lesson's own introduction is written for its first story.
+#[test]
+fn a_later_story_opens_with_its_first_card_or_its_own_introduction() {
+    let mut without = Vec::new();
+    for story in StoryId::all().filter(|story| story.place > 0) {
+        let page = Page::open(&format!("#/lesson/{}?story={}", story.lesson, story.name()));
+        let player = page.player();
+        let introduction = player.prose.unwrap().introduction(Some(player.snapshot.cards[0].id));
+        if cards::latest(player).is_none() && introduction == cards::INTRODUCTION {
+            without.push((story.lesson, story.name()));
+        }
+    }
+    assert!(without.is_empty(), "these need a section `hook.FIRST-STEP`: {without:?}");
+}
+
+#[test]
+fn seeing_a_story_as_a_node_gives_nothing_away_and_leads_back_to_its_card() {
+    let moment = |player: &RunPlayer| (player.snapshot.status.step, player.snapshot.status.now);
+    let mut page = Page::open("#/lesson/foundations?story=silence&card=slow");
+    let before = moment(page.player());
+    page.command(Command::SeeAsNode(Some(NodeId(0))));
+    assert_eq!(moment(page.press("frames 100")), before);
+
+    page.command(Command::SeeAsNode(None));
+    let player = page.player();
+    assert_eq!((player.modes.tab(), player.panels.viewpoint(), moment(player)), (STORY_TAB, None, before));
+    assert_eq!(cards::section(player).as_deref(), Some("story.slow"));
+    assert_eq!(page.press("continue, wait").snapshot.question.as_ref().map(|it| it.id), Some("slowed"));
+
+    // A reader who has acted is shown what came of it.
+    page.command(Command::SeeAsNode(Some(NodeId(0))));
+    page.command(Command::Inject(vec![Input::node(NodeId(1), NodeFault::Crash)]));
+    page.command(Command::SeeAsNode(None));
+    assert!(page.player().is_free());
+}
+
+/// Whether a laptop's stage draws each node.
+fn drawn_nodes(player: &RunPlayer) -> Vec<bool> {
+    let staging = &player.snapshot.staging;
+    let mut layout = Layout::default();
+    layout.update(staging, Point { x: 1_000.0, y: 600.0 });
+    let showing =
+        board::Showing { now: player.snapshot.status.now, resting: false, lang: Lang::En, name_of: &|_| None };
+    Board::moving(staging, &layout, showing).figures.iter().map(|it| !it.class.contains("node--absent")).collect()
+}
+
+#[test]
+fn no_node_leaves_the_stage_on_the_way_to_the_next_card() {
+    let is_at_card = |player: &RunPlayer| player.snapshot.staging.card.as_ref().is_some_and(|card| card.is_reached);
+    let mut page = Page::open("#/lesson/retry?card=ask");
+    page.press("questions");
+    for _ in 1..page.player().snapshot.cards.len() {
+        let at_card = drawn_nodes(page.player());
+        page.press("continue");
+        while page.player().clock.is_running() {
+            let has_left =
+                at_card.iter().zip(drawn_nodes(page.player())).any(|(was_drawn, is_drawn)| *was_drawn && !is_drawn);
+            assert!(!has_left || is_at_card(page.player()), "at {:?}", page.player().snapshot.status.now);
+            page.press("frames 1");
+        }
+    }
 }
