@@ -1,6 +1,7 @@
 //! The lesson on caches: keeping a look-aside cache from holding an old value.
 
 mod experiment;
+mod harms;
 mod outlook;
 mod prices;
 mod properties;

@@ -11,6 +11,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
+use kit::session::harm::TaskHarm;
 use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{ask, each_asks};
 
@@ -20,6 +21,7 @@ type Step<'a> = &'a [Record<LookAside>];
 
 impl Teaching for This {
     kit::teaching!([late_store, herd, writer], tasks);
+    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {

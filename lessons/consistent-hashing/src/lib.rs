@@ -8,6 +8,7 @@ mod census;
 mod chart;
 mod conclusion;
 mod experiments;
+mod harms;
 mod idea;
 mod outlook;
 mod plates;

@@ -5,6 +5,7 @@
 
 mod cluster;
 mod experiments;
+mod harms;
 mod outlook;
 mod properties;
 pub mod protocol;

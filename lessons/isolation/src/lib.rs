@@ -3,6 +3,7 @@
 mod anomalies;
 mod bank;
 mod experiment;
+mod harms;
 #[cfg(not(test))]
 mod practice;
 mod properties;

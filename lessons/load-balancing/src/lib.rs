@@ -5,6 +5,7 @@
 
 mod chart;
 mod experiments;
+mod harms;
 mod outlook;
 mod parts;
 mod properties;

@@ -14,6 +14,7 @@ use engine::sim::What;
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
+use kit::session::harm::TaskHarm;
 use kit::session::{Gauge, Outlook, Past, Seen, Teaching, TrialRequest};
 use kit::{ask, inputs, runs_at_full_speed};
 
@@ -29,6 +30,7 @@ type Card = kit::session::story::Card<Balancing>;
 
 impl Teaching for BalancingLesson {
     kit::teaching!([choosing, health], tasks);
+    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {

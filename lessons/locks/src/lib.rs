@@ -5,6 +5,7 @@
 
 mod experiments;
 mod facts;
+mod harms;
 mod outlook;
 #[cfg(not(test))]
 mod practice;

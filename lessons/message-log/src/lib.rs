@@ -3,6 +3,7 @@
 mod cluster;
 mod conclusion;
 mod experiment;
+mod harms;
 mod properties;
 // Public only for this lesson's tests.
 #[cfg(not(test))]

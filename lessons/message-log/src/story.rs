@@ -14,6 +14,7 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Power};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
+use kit::session::harm::TaskHarm;
 use kit::session::{Aftermath, Conclusion, Outlook, Teaching, TrialRequest};
 use kit::{YES, ask, can_talk, is_awake, is_down, noted};
 
@@ -23,6 +24,7 @@ type Seen<'a> = kit::session::Seen<'a, MessageLog>;
 
 impl Teaching for This {
     kit::teaching!([acks, in_sync, epochs, offsets], tasks);
+    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {

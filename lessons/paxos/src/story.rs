@@ -15,6 +15,7 @@ use engine::protocols::register::{Command, Key};
 use engine::sim::{Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
+use kit::session::harm::TaskHarm;
 use kit::session::playground::Played;
 use kit::session::{Aftermath, Conclusion, Outlook, Seen, SeenMessage, Teaching, TrialRequest};
 use kit::{find_in_notes, noted, register};
@@ -28,6 +29,7 @@ const NOBODY: usize = 0;
 
 impl Teaching for PaxosLesson {
     kit::teaching!([one_value, many_values, duel], tasks);
+    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
     const SAFE_TASKS: &'static [&'static str] = &["overruled"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
@@ -176,7 +178,7 @@ fn chosen_values(world: &World<Paxos>, lang: Lang) -> String {
 }
 
 /// Each vote that a majority has cast in instance 1, with the record and the acceptor that completed the majority.
-fn choices<'a>(played: &Played<'a, Paxos>) -> Vec<(&'a Record<Paxos>, NodeId, Vote)> {
+pub fn choices<'a>(played: &Played<'a, Paxos>) -> Vec<(&'a Record<Paxos>, NodeId, Vote)> {
     let need = u32::from(played.world.protocol().phase_2_quorum());
     // Each distinct vote with a bit mask of the acceptors that cast it, sorted by ballot.
     let mut tallies: Vec<(Vote, u32)> = Vec::new();

@@ -4,6 +4,7 @@
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 mod experiments;
+mod harms;
 mod outlook;
 #[cfg(not(test))]
 mod practice;

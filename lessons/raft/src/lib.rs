@@ -7,6 +7,7 @@ mod asked;
 mod conclusion;
 mod electable;
 mod experiments;
+mod harms;
 mod outlook;
 #[cfg(not(test))]
 mod practice;

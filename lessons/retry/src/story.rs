@@ -12,6 +12,7 @@ use engine::sim::{Micros, NodeId, Power, Record, What, World};
 use kit::answers;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
+use kit::session::harm::TaskHarm;
 use kit::session::{Aftermath, Conclusion, Gauge, Outlook, Past, Seen, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Retry>;
@@ -19,6 +20,7 @@ type Card = kit::session::story::Card<Retry>;
 
 impl Teaching for RetryLesson {
     kit::teaching!([lost, storm, jitter], tasks);
+    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
@@ -85,7 +87,7 @@ pub fn goodput_percent(world: &World<Retry>) -> u64 {
 }
 
 /// The `good` answers of one second, as a share of the requests that clients make per second.
-fn percent_of_load(retry: &Retry, good: u64) -> u64 {
+pub fn percent_of_load(retry: &Retry, good: u64) -> u64 {
     // Both rates are taken over a long span, so that integer division loses little.
     const SPAN_S: u64 = 1_000;
     const SPAN_US: u64 = SPAN_S * 1_000_000;

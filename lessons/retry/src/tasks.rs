@@ -13,7 +13,7 @@ use kit::session::{Refutation, Task};
 use kit::{Memory, inputs, is_awake, mistake, noted, runs_at_full_speed, task, when, when_remembered};
 
 /// A storm or an open breaker that persists this long after its cause has outlived it.
-const OUTLIVED: Micros = Micros::from_s(10);
+pub const OUTLIVED: Micros = Micros::from_s(10);
 /// This many requests are enough to distinguish a share of 94 % from one of 6 %.
 const REQUESTS_MIN: u64 = 100;
 

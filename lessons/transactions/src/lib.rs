@@ -5,6 +5,7 @@
 
 mod conclusion;
 mod experiments;
+mod harms;
 mod history;
 mod outlook;
 #[cfg(not(test))]

@@ -16,6 +16,7 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
+use kit::session::harm::TaskHarm;
 use kit::session::{Aftermath, Conclusion, Outlook, Seen, Teaching, TrialRequest};
 use kit::{ask, crash_role, crashed, everybody_runs};
 
@@ -33,6 +34,7 @@ const MONEY: Subject = Subject::Set(0);
 
 impl Teaching for This {
     kit::teaching!([two_phase, three_phase, saga], tasks);
+    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {

@@ -7,6 +7,7 @@
 mod byzantine;
 mod conclusion;
 mod experiments;
+mod harms;
 mod lies;
 mod majority;
 mod mode;

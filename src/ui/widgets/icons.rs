@@ -57,8 +57,6 @@ pub enum Sign {
     Backward,
     /// A fault.
     Fault,
-    /// A cut.
-    Cut,
     /// A warning.
     Warning,
     /// Why?
@@ -119,7 +117,6 @@ impl Sign {
             Self::Onward => "M5 12h13M13 7l5 5-5 5",
             Self::Backward => "M19 12H6M11 7l-5 5 5 5",
             Self::Fault => "M13 3.5 6 13.5h5.5l-.5 7 7-10h-5.5z",
-            Self::Cut => "M4 12h5M15 12h5M10.5 16.5l3-9",
             Self::Warning => "M12 4a8 8 0 1 0 0 16 8 8 0 0 0 0-16M12 8v5M12 15.8h.01",
             Self::Unfold => "M7 10l5 5 5-5",
             Self::Quiz => "M4 6h2M9.5 6H20M4 12h2M9.5 12H20M4 18h2M9.5 18H20",

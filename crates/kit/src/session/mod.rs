@@ -48,6 +48,7 @@ pub use lesson::declarations::{
 };
 pub use lesson::declarations::{Demonstration, Gauge, StatedTask, Story, TaskCondition};
 pub use lesson::experiment;
+pub use lesson::harm;
 pub use lesson::history_judge::HistoryJudge;
 pub use lesson::logs::{LogWords, Logs, ReadLogs};
 pub use lesson::node_facts::NodeFacts;

@@ -120,9 +120,19 @@ impl Attempt {
             Some(self).filter(|it| (it.run.params(), it.run.seed()) == (shared.params(), shared.seed()))?;
         let script = shared.script().0;
         let mut entries = script.strip_prefix(&attempt.run.script().0[..])?;
+        // Two tools can offer the same repair. Only the next use of either tells whose it was.
+        let mut other_reading: Option<(usize, Move)> = None;
         while let Some(first) = entries.first() {
             attempt.go_to(first.step, first.at);
-            let offer = attempt.offer_of(entries)?;
+            let mut offers = attempt.offers_of(entries).into_iter();
+            let Some(offer) = offers.next() else {
+                let (index, other) = other_reading.take()?;
+                attempt.moves[index] = other;
+                continue;
+            };
+            if let Some(other) = offers.next() {
+                other_reading = Some((attempt.moves.len(), other.what));
+            }
             attempt.inject(&offer);
             attempt.mark();
             entries = &entries[offer.inputs.len()..];
@@ -141,15 +151,19 @@ impl Attempt {
         }
     }
 
-    /// The offer that makes the first of these entries, here and now.
-    fn offer_of(&self, entries: &[Entry]) -> Option<Offer> {
+    /// The offers that make the first of these entries, here and now.
+    fn offers_of(&self, entries: &[Entry]) -> Vec<Offer> {
         let status = self.run.status();
         let makes = |offer: &Offer| {
             let made =
                 (status.step..).zip(&offer.inputs).map(|(step, it)| Entry { step, at: status.now, input: it.clone() });
             entries.starts_with(&Vec::from_iter(made))
         };
-        self.buttons(Lang::En).into_iter().flat_map(|button| button.offers).find(makes).filter(|_| !self.is_solved())
+        self.buttons(Lang::En)
+            .into_iter()
+            .flat_map(|button| button.offers)
+            .filter(|it| makes(it) && !self.is_solved())
+            .collect()
     }
 
     pub fn run(&self) -> &Session {

@@ -77,6 +77,8 @@ pub struct Pattern {
     what: What,
     /// The node at which it happens, or the sender of a message. Empty for any.
     node: &'static str,
+    /// Whether the run's first such event does not count.
+    is_repeat: bool,
 }
 
 #[derive(Copy, Clone)]
@@ -93,8 +95,8 @@ enum What {
 }
 
 impl Pattern {
-    pub const NONE: Self = Self { what: What::Nothing, node: "" };
-    pub const SENDING: Self = Self { what: What::Sending, node: "" };
+    pub const NONE: Self = Self { what: What::Nothing, node: "", is_repeat: false };
+    pub const SENDING: Self = Self { what: What::Sending, ..Self::NONE };
     pub const ANSWER: Self = Self::answer(None);
 
     pub const fn note(name: &'static str) -> Self {
@@ -102,19 +104,23 @@ impl Pattern {
     }
 
     pub const fn note_with(name: &'static str, values: &'static str) -> Self {
-        Self { what: What::Note(name, values), node: "" }
+        Self { what: What::Note(name, values), ..Self::NONE }
     }
 
     pub const fn arrival(letters: &'static str) -> Self {
-        Self { what: What::Arrival(letters), node: "" }
+        Self { what: What::Arrival(letters), ..Self::NONE }
     }
 
     pub const fn answer(meaning: Option<Returned>) -> Self {
-        Self { what: What::Answer(meaning), node: "" }
+        Self { what: What::Answer(meaning), ..Self::NONE }
     }
 
     pub const fn of(self, node: &'static str) -> Self {
         Self { node, ..self }
+    }
+
+    pub const fn again(self) -> Self {
+        Self { is_repeat: true, ..self }
     }
 
     fn matches(self, run: &Session, record: RecordId) -> Option<bool> {
@@ -131,7 +137,11 @@ impl Pattern {
             }
             _ => return None,
         };
-        Some(is_same && (self.node.is_empty() || reader.name(node) == self.node))
+        if !is_same || !self.node.is_empty() && reader.name(node) != self.node {
+            return Some(false);
+        }
+        let mut earlier = reader.records().take_while(|it| it.id != record);
+        Some(!self.is_repeat || earlier.any(|it| Self { is_repeat: false, ..self }.matches(run, it.id) == Some(true)))
     }
 }
 

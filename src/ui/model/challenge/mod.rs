@@ -7,7 +7,6 @@ pub mod address;
 pub mod attempt;
 pub mod dare;
 mod events;
-pub mod harm;
 pub mod list;
 pub mod names;
 pub mod picture;
@@ -25,7 +24,7 @@ use crate::i18n::Lang;
 use crate::session::Session;
 use crate::sim::Micros;
 use events::Pattern;
-use harm::{Harm, Reading};
+use kit::session::harm::Harm;
 use picture::Picture;
 use program::Line;
 use progress::Progress;
@@ -92,7 +91,7 @@ impl Challenge {
 
 /// A goal, and the tools to reach it.
 pub struct Round {
-    /// The lesson's task that judges it.
+    /// The lesson's task that judges it. The lesson's `HARMS` have its line of promise and fact.
     pub task: &'static str,
     /// What its tools need besides the challenge's settings.
     pub settings: &'static str,
@@ -104,7 +103,6 @@ pub struct Round {
     /// What the system does. It leads up to the lines of the program that are on no card.
     pub system: Words,
     pub goal: Words,
-    pub harm: fn(Reading) -> Harm,
     /// A question, and then what to do.
     pub hints: [Words; 2],
     pub near_miss: Option<NearMiss>,
@@ -114,6 +112,12 @@ pub struct Round {
     pub is_win: Option<fn(&Session, u32) -> bool>,
     /// What went wrong, in words that are true of every solution.
     pub flaw: Words,
+}
+
+impl Round {
+    pub fn harm(&self, run: &Session, lang: Lang) -> Harm {
+        run.harm(self.task, lang).expect("every round has its line in the tests")
+    }
 }
 
 /// How the learner lets time pass. *Go on* plays to the next moment at which a choice matters, and *One step* less far.

@@ -11,7 +11,6 @@ use crate::ui::browser::site_url;
 use crate::ui::model::challenge::address::Links;
 use crate::ui::model::challenge::attempt::{Attempt, Refusal};
 use crate::ui::model::challenge::dare::Beginning;
-use crate::ui::model::challenge::harm::Harm;
 use crate::ui::model::challenge::names::PlainNames;
 use crate::ui::model::challenge::picture::on_stage;
 use crate::ui::model::challenge::playback::Playback;
@@ -22,6 +21,7 @@ use crate::ui::model::challenge::{Challenge, Patch, System};
 use crate::ui::site::challenge_progress::{progress, record};
 use crate::ui::stage::{Painter, Pick};
 use kit::board::Staging;
+use kit::session::harm::Harm;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -355,7 +355,7 @@ impl Controller {
         let (system, picture) = (self.system(), &self.system().round.picture);
         let drawing = picture.draw(self.shown(), &Program::of(system), LINGER, lang);
         self.names = PlainNames::of(self.shown(), picture, lang);
-        self.harm = Harm::of(system.round, self.shown(), lang);
+        self.harm = system.round.harm(self.shown(), lang);
         self.painter.set_now(self.shown().status().now);
         (self.staging, self.nodes) = (Rc::new(drawing.staging), drawing.nodes);
     }

@@ -9,7 +9,6 @@ use crate::session::short;
 use crate::sim::NodeId;
 use crate::ui::browser::settings::Prefs;
 use crate::ui::model::challenge::attempt::{HORIZON, Refusal};
-use crate::ui::model::challenge::harm::Figure;
 use crate::ui::model::challenge::picture::on_stage;
 use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::terms;
@@ -21,6 +20,7 @@ use crate::ui::stage::{Pick, Stage};
 use crate::ui::widgets::dropdown::Dropdown;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::live_region::Live;
+use kit::session::harm::Figure;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -121,8 +121,7 @@ impl Controller {
                 Pick::Message(id) => named.messages.push(id),
             }
         }
-        let harmed = self.shown().nodes().into_iter().filter(|(_, name, _)| self.harm.harmed.contains(name));
-        let harmed = Vec::from_iter(harmed.filter_map(|(id, ..)| self.nodes.iter().position(|it| *it == id)));
+        let harmed = Vec::from_iter(self.harm.harmed.iter().filter_map(|id| self.nodes.iter().position(|it| it == id)));
         let shows_harm = self.choices.is_empty() && !harmed.is_empty();
         named.nodes.extend(harmed.into_iter().filter(|_| shows_harm).map(|index| NodeId(index as u16)));
         let resting = self.playback.is_none().then(|| self.shown().status().now);
@@ -138,7 +137,7 @@ impl Controller {
     fn harm_line(&self, lang: Lang) -> Html {
         let has_held = self.replay().is_some_and(|replay| replay.broken_by.is_none()) && self.playback.is_none();
         let state = if self.harm.has_parted() { Some("parted") } else { has_held.then_some("held") };
-        let figure = |(label, value): &Figure| html! { <span>{ label }{ " " }<b>{ value }</b></span> };
+        let figure = |Figure { label, value }: &Figure| html! { <span>{ label }{ " " }<b>{ value }</b></span> };
         html! {
             <p class="challenge__harm" id="harm" data-role="harm" data-state={state}>
                 { figure(&self.harm.promise) }

@@ -3,6 +3,7 @@
 pub(super) mod aftermath;
 pub(super) mod declarations;
 pub mod experiment;
+pub mod harm;
 pub(super) mod history_judge;
 pub(super) mod logs;
 pub(super) mod node_facts;

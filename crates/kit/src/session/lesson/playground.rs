@@ -36,7 +36,7 @@ impl Safeguard {
     }
 }
 
-/// A playground's run since its start.
+/// A run since its start, or since a playground's.
 pub struct Played<'a, P: Protocol> {
     /// The world at the prepared start.
     pub start: &'a World<P>,
@@ -61,6 +61,43 @@ impl<'a, P: Protocol> Played<'a, P> {
             What::Replied { node, reply, .. } => Some((*record, *node, reply.as_ref())),
             _ => None,
         })
+    }
+
+    /// The requests in the order in which they began.
+    pub fn calls(&self) -> Vec<Call<'a, P>> {
+        let mut calls: Vec<Call<P>> = Vec::new();
+        for record in &self.records {
+            match &record.what {
+                What::Invoked { node, op, request } => {
+                    calls.push(Call { client: *node, op: *op, request, began: record.id, reply: None, ended: None });
+                }
+                What::Replied { node, op, reply } => {
+                    if let Some(call) = calls.iter_mut().rfind(|call| (call.client, call.op) == (*node, *op)) {
+                        (call.reply, call.ended) = (reply.as_ref(), Some(record.id));
+                    }
+                }
+                _ => {}
+            }
+        }
+        calls
+    }
+}
+
+/// A client's request, with its reply if it has one.
+#[allow(missing_docs)]
+pub struct Call<'a, P: Protocol> {
+    pub client: NodeId,
+    pub op: u64,
+    pub request: &'a P::Request,
+    pub began: RecordId,
+    pub reply: Option<&'a P::Reply>,
+    pub ended: Option<RecordId>,
+}
+
+impl<P: Protocol> Call<'_, P> {
+    /// Whether it had ended when the other began.
+    pub fn precedes(&self, other: &Self) -> bool {
+        self.ended.is_some_and(|ended| ended < other.began)
     }
 }
 

@@ -7,6 +7,7 @@ use super::declarations::{
     Refutation, Role, Story, StoryStep, Task, Track, Without,
 };
 use super::experiment::Experiment;
+use super::harm::TaskHarm;
 use super::history_judge::HistoryJudge;
 use super::logs::Logs;
 use super::outlook::Outlook;
@@ -433,6 +434,9 @@ pub trait Teaching: Lesson {
 
     /// The tasks that can be solved only as long as no property is violated.
     const SAFE_TASKS: &'static [&'static str] = &[];
+
+    /// For each task that a challenge sets, the line of promise and fact.
+    const HARMS: &'static [TaskHarm<Self::P>] = &[];
 
     /// The experiments that the lesson runs on its own code. Their text is in the prose under `experiment.<id>`.
     const EXPERIMENTS: &'static [Experiment] = &[];

@@ -15,7 +15,7 @@ mod setup;
 mod view;
 
 pub use crate::session::lesson::playground::{
-    Move, Outcome, PLAYGROUND_SEED, Played, Playground, Promise, Safeguard, Sentence,
+    Call, Move, Outcome, PLAYGROUND_SEED, Played, Playground, Promise, Safeguard, Sentence,
 };
 pub use {
     answer::AnswerView,

@@ -13,6 +13,7 @@ use crate::session::api::views::{
 use crate::session::lesson::declarations::{
     About, Backdrop, LieChoice, NodeView, RequestChoice, Role, ViewRow, Without,
 };
+use crate::session::lesson::harm::Harm;
 use crate::session::lesson::params::{Param, Params};
 use crate::session::lesson::samples::Past;
 use crate::session::script::Script;
@@ -405,6 +406,12 @@ impl Session {
             })
         };
         (0..).map_while(view).collect()
+    }
+
+    /// A challenge's line of promise and fact, if the lesson has one for this task.
+    pub fn harm(&self, task: &str, lang: Lang) -> Option<Harm> {
+        let (_, start) = self.branch().checkpoints.before(0)?;
+        self.state.world.harm(task, [&start, &self.state], self.trace(), lang)
     }
 
     /// The question at the present moment, if there is one.

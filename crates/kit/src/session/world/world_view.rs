@@ -2,13 +2,15 @@
 //! one of the lesson's traits.
 
 use super::monitored::Typed;
-use super::playground::{AnyPlayground, TypedPlayground};
+use super::playground::{AnyPlayground, TypedPlayground, played};
+use super::state::State;
 use super::trace::Trace;
 use super::trial::{AnyTrialRequest, TypedTrialRequest};
 use crate::scene::{Chart, Fact, Glance, Lamp, LogRow, NodeKind, SceneSet, Site};
 use crate::session::api::views::PropertyView;
 use crate::session::lesson::aftermath::{Aftermath, Conclusion};
 use crate::session::lesson::declarations::{Backdrop, Gauge, Handled, LieChoice, NodeView, RequestChoice};
+use crate::session::lesson::harm::Harm;
 use crate::session::lesson::logs::LogWords;
 use crate::session::lesson::outlook::Outlook;
 use crate::session::lesson::params::Params;
@@ -81,6 +83,7 @@ pub(crate) trait WorldView {
     fn shortest_way(&self) -> Option<Micros>;
     fn is_background(&self, message: MessageId) -> bool;
     fn outlook(&self, lang: Lang) -> Option<Outlook>;
+    fn harm(&self, task: &str, states: [&State; 2], trace: &dyn Trace, lang: Lang) -> Option<Harm>;
     fn trial_request(&self) -> Option<Box<dyn AnyTrialRequest>>;
     /// The timeout, and how many round trips must fit into it.
     fn timeout(&self) -> Option<(Micros, u64)>;
@@ -204,6 +207,11 @@ impl<L: Taught> WorldView for Typed<L> {
 
     fn outlook(&self, lang: Lang) -> Option<Outlook> {
         L::outlook(&self.world, lang)
+    }
+
+    fn harm(&self, task: &str, states: [&State; 2], trace: &dyn Trace, lang: Lang) -> Option<Harm> {
+        let (_, harm) = L::HARMS.iter().find(|(id, _)| *id == task)?;
+        Some(harm(&played::<L>(states, trace), lang))
     }
 
     fn trial_request(&self) -> Option<Box<dyn AnyTrialRequest>> {

@@ -1,6 +1,5 @@
 //! Challenges on counters, databases, load balancers and retries.
 
-use super::harms;
 use super::payment::CRASH_SERVICE;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
@@ -45,7 +44,6 @@ pub static LWW: Challenge = Challenge {
             "两台服务器（叫作副本）各自在自己的那份总数上累加，目前是 5。它们每秒比对两次，较新的总数获胜。",
         ),
         goal: ("An addition is missing from the total", "总数里少了一次加法"),
-        harm: harms::lost_addition,
         hints: [
             (
                 "When does the newer total lack something that the older one has?",
@@ -112,7 +110,6 @@ pub static OVERDRAW: Challenge = Challenge {
             "客户端先读取账户 x 和 y，两者之和够用才取款。账户一经读完，这个数据库就允许别人修改它。",
         ),
         goal: ("The two accounts together fall below zero", "两个账户之和小于零"),
-        harm: harms::overdraft,
         hints: [
             (
                 "What must the second client read, to believe that the money is there?",
@@ -192,8 +189,7 @@ pub static CAPTURED: Challenge = Challenge {
             "The balancer sends each request to the server with the fewest unanswered ones. It does not look at what the servers answer.",
             "均衡器把每个请求交给未答复请求最少的服务器。它不看服务器答复了什么。",
         ),
-        goal: ("One server gets a third of the load", "一台服务器承担三分之一的请求"),
-        harm: harms::captured_load,
+        goal: ("With all six in use, one gets a third of the load", "六台都在用，一台却承担三分之一的请求"),
         hints: [
             ("Which fault makes a server look idle?", "哪种故障会让服务器显得很空闲？"),
             ("Cause errors at one server, and let about ten seconds pass.", "让一台服务器报错，然后等大约十秒。"),
@@ -252,7 +248,6 @@ pub static STORM: Challenge = Challenge {
             "二十个客户端会重发每个超过 250\u{a0}ms 的调用。服务按顺序处理积压的调用，连客户端已经放弃的也不例外。",
         ),
         goal: ("It stays swamped for ten seconds after a repair", "故障修复十秒之后，服务仍然不堪重负"),
-        harm: harms::storm,
         hints: [
             ("What do the clients pile up while the service is away?", "服务不在的时候，客户端会攒下什么？"),
             (

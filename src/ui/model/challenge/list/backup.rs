@@ -1,6 +1,5 @@
 //! A backup that takes over without an answered write, and three patches for it.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -37,7 +36,6 @@ const FIRST: Round = Round {
         "视图服务指定主节点和它的备节点。每一种阵容叫作一个视图。",
     ),
     goal: ("The new primary lacks an answered write", "新的主节点缺少一次已答复的写入"),
-    harm: harms::lost_write,
     hints: [
         ("For how long does only one server have the write?", "有多长时间只有一台服务器存着这次写入？"),
         ("Write, and crash S1 as soon as it has answered. Then go on.", "写入，等 S1 一答复就让它崩溃。然后继续。"),

@@ -1,6 +1,5 @@
 //! Banks that block in two-phase commit, and three patches of which none holds.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -36,7 +35,6 @@ const FIRST: Round = Round {
         "两家银行先对转账投票，再由协调者决定。每家银行这样做：",
     ),
     goal: ("Both accounts stay locked for ten seconds", "两个账户都被锁住十秒"),
-    harm: harms::frozen_banks,
     hints: [
         ("Who alone can end the banks' waiting?", "只有谁能结束银行的等待？"),
         (
@@ -66,7 +64,6 @@ const ABORTS: Round = Round {
     tools: &[TRANSFER, CRASH, Tool::cut_off(("Cut one off", "隔离节点"), SERVERS)],
     system: ("Each bank now does this:", "现在每家银行这样做："),
     goal: ("One bank commits a transfer that the other aborts", "一家银行提交了转账，另一家却中止了它"),
-    harm: harms::lost_money,
     hints: [
         ("What if only one bank hears the decision?", "如果只有一家银行得知了决定呢？"),
         (

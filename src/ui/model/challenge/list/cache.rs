@@ -1,6 +1,5 @@
 //! A cache that keeps an old price, and three patches for it.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -24,7 +23,6 @@ const FIRST: Round = Round {
         "A1 发现缓存是空的，就会得到回填的许可（租约）。清空缓存会作废这份租约。",
     ),
     goal: ("A read after a finished raise gets the old price", "涨价完成之后的读取得到旧价格"),
-    harm: harms::old_price,
     hints: [
         ("What does A1 put into the cache between A2's two steps?", "在 A2 的两步之间，A1 会把什么放进缓存？"),
         (

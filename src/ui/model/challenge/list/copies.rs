@@ -1,6 +1,5 @@
 //! Challenges on data that several servers keep.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -41,7 +40,6 @@ pub static STALE_READ: Challenge = Challenge {
             "三台服务器各存一份 x。只要有一台存下，写入就得到答复；读取也只看一份。",
         ),
         goal: ("A read misses a write that was answered before it began", "写入得到答复之后才开始的读取，没有读到它"),
-        harm: harms::stale_read,
         hints: [
             ("Which message brings the write to the server that is read?", "是哪条消息把写入带给被读取的那台服务器？"),
             (
@@ -121,7 +119,6 @@ pub static BREAK_MACHINE: Challenge = Challenge {
             "路由器为每个键（k2、k3、k4）在服务器（叫作节点）上保存三份副本，目的是经得起两个节点崩溃。它按哈希值选位置，可能两次选中同一个节点。",
         ),
         goal: ("After two crashes, a stored key cannot be read", "两次崩溃之后，一个已存的键无法读取"),
-        harm: harms::unreadable_key,
         hints: [
             ("On how many nodes is each key?", "每个键各在几个节点上？"),
             (

@@ -1,6 +1,5 @@
 //! A Raft leader that lacks a committed write, and three patches for the vote.
 
-use super::harms;
 use crate::i18n::Lang;
 use crate::scene::{Cell, Piece};
 use crate::session::Session;
@@ -76,7 +75,6 @@ const FIRST: Round = Round {
         "有两份日志记下写入，它就算提交，不能再改。每次选举开始一个新的任期。每台服务器这样做：",
     ),
     goal: ("A new leader lacks a committed write", "新的领导者缺少一次已提交的写入"),
-    harm: harms::leader_lacks_write,
     hints: [
         (
             "Which single fault makes a server miss both a write and its leader?",

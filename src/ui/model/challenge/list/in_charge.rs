@@ -1,7 +1,6 @@
 //! Challenges on who may decide.
 
 use super::election::{CRASH, CUT_OFF, LEADER_ELECTED, RAFT, RAFT_TERMS, SERVERS, WRITE};
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -51,7 +50,6 @@ pub static BREAK_ALONE: Challenge = Challenge {
             "L 是裁判：它的“视图”规定谁是主节点。如果 L 只听得到一台服务器，就由那台单独工作。这个备节点只要听不到主节点，不问 L 就自己接手。客户端不会被隔离。",
         ),
         goal: ("Two primaries answer writes, each without the other", "两个主节点互不知情，各自答复写入"),
-        harm: harms::two_primaries,
         hints: [
             ("Whom must L still hear, to let the old primary go on?", "L 必须还能听到谁，才会让原来的主节点继续工作？"),
             (
@@ -118,7 +116,6 @@ pub static TWO_LEADERS: Challenge = Challenge {
             "领导者沉默时，服务器会选出新的领导者，每轮选举有一个编号，叫作任期。有两份日志记下写入，它就得到确认。在此之前，客户端会逐台尝试。",
         ),
         goal: ("A write is confirmed while there are two leaders", "有两个领导者时，一次写入得到确认"),
-        harm: harms::two_leaders,
         hints: [
             (
                 "How can a leader be silent, and yet go on believing that it leads?",
@@ -174,7 +171,6 @@ pub static BREAK_VOTE: Challenge = Challenge {
             "每轮选举（任期）中，每台服务器只有一票，得到两票就成为领导者。这些服务器只把投票记在内存里。S1 和 S3 互不相通。",
         ),
         goal: ("Two leaders are elected in the same term", "同一任期选出了两个领导者"),
-        harm: harms::two_votes,
         hints: [
             (
                 "Who has to vote twice, and what makes it forget the first time?",

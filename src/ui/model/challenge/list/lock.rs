@@ -1,6 +1,5 @@
 //! A lock that expires under its holder, and three patches for it.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -28,7 +27,6 @@ const FIRST: Round = Round {
     best_moves: 4,
     system: ("Each new holder gets a higher number, its token.", "每个新的持有者都得到更大的编号：令牌。"),
     goal: ("The storage accepts an older token after a newer one", "存储在较新的令牌之后接受了较旧的令牌"),
-    harm: harms::old_token,
     hints: [
         ("After which step does a worker no longer look at its lock?", "过了哪一步，工作节点就不再看它的锁了？"),
         (
@@ -55,7 +53,6 @@ const WRITES_ONLY: Round = Round {
     task: "break-reads",
     pace: Pace::stopping_at(&[Pattern::ANSWER, Pattern::arrival("R+")]),
     goal: ("Two jobs add 1, and one addition is lost", "两个作业各加 1，却丢了一次加法"),
-    harm: harms::lost_update,
     hints: [
         ("From which moment does the storage know W2's token?", "存储从什么时候起才知道 W2 的令牌？"),
         (

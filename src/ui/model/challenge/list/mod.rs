@@ -7,7 +7,6 @@ mod cache;
 mod copies;
 mod election;
 mod figure_8;
-mod harms;
 mod in_charge;
 mod lock;
 mod paxos;

@@ -1,6 +1,5 @@
 //! Paxos that chooses two values, and three patches for it.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -43,7 +42,6 @@ const FIRST: Round = Round {
         "接受者会承诺拒绝更早的尝试，并报告自己上一次的投票。",
     ),
     goal: ("Both 1 and 2 are chosen", "1 和 2 都被选定"),
-    harm: harms::two_values,
     hints: [
         (
             "How can P2 get two promises, and still not hear of P1's vote?",

@@ -1,6 +1,5 @@
 //! A payment that is charged twice, and three patches for it.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -30,7 +29,6 @@ const FIRST: Round = Round {
     best_moves: 2,
     system: ("You are the network between a client and a service.", "你就是客户端和服务之间的网络。"),
     goal: ("One payment is charged twice", "同一笔付款被扣了两次"),
-    harm: harms::charged_twice,
     hints: [
         ("Which message can vanish after the service has already charged?", "服务已经扣款之后，还有哪条消息可能丢失？"),
         (
@@ -39,7 +37,7 @@ const FIRST: Round = Round {
         ),
     ],
     near_miss: Some(NearMiss {
-        event: Pattern::note_with("charged", r#""sequence":2"#),
+        event: Pattern::note("charged").again(),
         why: ("That is another payment. None has been charged twice.", "那是另一笔付款。还没有哪笔被扣两次。"),
     }),
     evidence: None,

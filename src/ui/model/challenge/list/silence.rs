@@ -1,18 +1,30 @@
 //! Challenges on what a missing message can and cannot tell.
 
-use super::harms;
 use super::payment::{CRASH_SERVICE, PAY};
 use crate::i18n::Lang;
 use crate::questions::Told;
 use crate::session::Session;
-use crate::sim::Micros;
+use crate::sim::{Input, Micros, NodeFault, NodeId};
 use crate::ui::model::challenge::events::Pattern;
-use crate::ui::model::challenge::harm::has_crashed_unheard;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, NearMiss, Pace, Round};
 use kit::session::RunReader;
+
+/// Whether, before a step, a node is down or has started since the last of its messages that arrived.
+fn has_crashed_unheard(reader: RunReader, node: NodeId, step: u32) -> bool {
+    let mut is_heard = false;
+    for record in reader.records().rev().skip_while(|record| record.step >= step) {
+        match reader.content(record.id, Lang::En) {
+            Some(Told::Delivered(from, ..)) => is_heard |= from == node,
+            Some(Told::Booted(id)) if id == node => return !is_heard,
+            Some(Told::Input(Input::Node(_, NodeFault::Crash), Some(id))) if id == node => return true,
+            _ => {}
+        }
+    }
+    false
+}
 
 /// The task also counts a server that is suspected just after a restart, before its first heartbeat has come. Here the
 /// server that is trusted again must not have started since the monitor last heard it before.
@@ -56,7 +68,6 @@ pub static FAILED_BUT_CHARGED: Challenge = Challenge {
             "客户端对一笔付款最多尝试四次，然后报告失败。它只能从回复中得知结果。",
         ),
         goal: ("A charged payment is reported as failed", "已扣款的付款被报告为失败"),
-        harm: harms::failed_but_charged,
         hints: [
             ("One attempt must get through. What must never come back?", "必须有一次尝试送达。什么东西绝不能回来？"),
             (
@@ -111,7 +122,6 @@ pub static FALSE_ALARM: Challenge = Challenge {
             "每台服务器不断向监控器发送心跳，意思是“我还活着”。沉默达到 350 ms，监控器就怀疑它已经崩溃。",
         ),
         goal: ("The monitor has to take back a false alarm", "监控器不得不撤回一次误报"),
-        harm: harms::false_alarm,
         hints: [
             ("What can keep a server silent without a crash?", "除了崩溃，还有什么能让服务器沉默？"),
             (

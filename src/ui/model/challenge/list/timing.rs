@@ -1,6 +1,5 @@
 //! Challenges that a fault wins only between two particular steps.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -51,7 +50,6 @@ pub static SKIP: Challenge = Challenge {
             "消费者 C1 从 B1 拉取记录 m1 和 m2，再应用到数据库。它先提交每条记录，也就是告诉 K“到这里已完成”。如果 C1 沉默了，C2 就从那里接着做。",
         ),
         goal: ("The database gets m2, but never m1", "数据库得到了 m2，却始终没有 m1"),
-        harm: harms::skipped_record,
         hints: [
             ("When does K believe that m1 is done, although it is not?", "什么时候 K 以为 m1 已完成，其实还没有？"),
             (

@@ -1,6 +1,5 @@
 //! A voter that gives a wrong result, and three patches for it.
 
-use super::harms;
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
@@ -35,7 +34,6 @@ const FIRST: Round = Round {
         "三台计算机（叫作模块）计算同一个数的平方。表决器这样做：",
     ),
     goal: ("The client gets a wrong result", "客户端得到错误的结果"),
-    harm: harms::wrong_result,
     hints: [
         ("When is a single answer a majority?", "什么时候一个答案就算多数？"),
         (

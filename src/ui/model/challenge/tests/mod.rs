@@ -1,5 +1,6 @@
 //! Plays every challenge as the page does.
 
+mod figures;
 mod patches;
 mod random;
 mod shortest;
@@ -8,7 +9,6 @@ mod terms;
 use super::address::{self, Asked, Links};
 use super::attempt::{Attempt, Refusal};
 use super::dare::Beginning;
-use super::harm::Harm;
 use super::names::PlainNames;
 use super::playback::Playback;
 use super::program::Program;
@@ -22,6 +22,8 @@ use crate::session::{EDITION, Params, Session};
 use crate::sim::{Input, Micros, NodeFault, NodeId, digest_hex};
 use crate::ui::model::route::challenge_hash;
 use kit::board::{Board, Layout, Showing};
+use kit::session::RunReader;
+use kit::session::harm::Harm;
 use std::fmt::Write;
 
 /// The press `on` gives up after so many events.
@@ -112,6 +114,19 @@ fn the_best_known_solution_wins_and_playing_on_without_a_move_does_not() {
 }
 
 #[test]
+fn a_link_opens_whichever_of_two_tools_has_made_a_repair() {
+    for (tool, fault) in [(1, "hang"), (2, "quick-error")] {
+        let mut attempt = played(named("captured"), "lie S1 hang, lie S1 quick-error");
+        let repair = attempt.buttons(Lang::En)[tool].offers[0].clone();
+        attempt.make(&repair);
+        make(&mut attempt, &format!("lie S2 {fault}")).unwrap();
+        let challenge = attempt.system.challenge;
+        let reopened = Attempt::of_link(challenge, &attempt.run().link().unwrap(), opening(challenge)).unwrap();
+        assert_eq!(reopened.titles_of_moves(Lang::En), attempt.titles_of_moves(Lang::En));
+    }
+}
+
+#[test]
 fn a_suspicion_just_after_a_restart_is_no_false_alarm() {
     let attempt = played(named("false-alarm"), "crash S3, step, restart S3, step");
     assert!(attempt.run().tasks().iter().any(|it| it.id == "false-alarm" && it.solved.is_some()));
@@ -168,9 +183,10 @@ fn every_node_is_drawn_with_all_its_rows_on_a_phone() {
 
 /// With `!` between the figures once they have parted.
 fn harm_line(system: System, run: &Session) -> String {
-    let Harm { promise, fact, harmed } = Harm::of(system.round, run, Lang::En);
+    let Harm { promise, fact, harmed } = system.round.harm(run, Lang::En);
+    let harmed = Vec::from_iter(harmed.iter().map(|id| RunReader::of(run).name(*id)));
     let between = if harmed.is_empty() { "|".to_owned() } else { format!("!{}!", harmed.join(",")) };
-    format!("[{} {} {between} {} {}]", promise.0, promise.1, fact.0, fact.1)
+    format!("[{} {} {between} {} {}]", promise.label, promise.value, fact.label, fact.value)
 }
 
 #[test]

@@ -6,7 +6,6 @@ use crate::i18n::Lang;
 use crate::session::Session;
 use crate::sim::Micros;
 use crate::ui::model::challenge::attempt::Attempt;
-use crate::ui::model::challenge::harm::Harm;
 use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::{Class, System};
 use xxhash_rust::xxh64::xxh64;
@@ -58,11 +57,13 @@ pub(super) fn show(attempt: &Attempt) {
     let (round, id) = (attempt.round(), name(attempt.system));
     round.picture.draw(attempt.run(), &Program::of(attempt.system), Micros::from_ms(100), Lang::Zh);
     attempt.news(2, Lang::Zh);
-    // A wrong belief shows before it wins the challenge. Any other line is red exactly when the goal is reached.
-    let harm = Harm::of(round, attempt.run(), Lang::Zh);
+    // The lesson reads the line from its state, and the task's monitor judges the goal. A wrong belief shows before it
+    // wins the challenge. Any other line is red exactly when the goal is reached.
+    let harm = round.harm(attempt.run(), Lang::Zh);
     let shows_belief = ["false-alarm", "two-leaders"].contains(&round.task);
-    assert!(harm.has_parted() == attempt.is_solved() || harm.has_parted() && shows_belief, "{id}: {harm:?}");
-    assert!(!harm.has_parted() || harm.promise.1 != harm.fact.1, "{id}: {harm:?}");
+    let is_right = harm.has_parted() == attempt.is_solved() || harm.has_parted() && shows_belief;
+    assert!(is_right, "{id}: {harm:?} after {:?}", attempt.titles_of_moves(Lang::En));
+    assert!(!harm.has_parted() || harm.promise.value != harm.fact.value, "{id}: {harm:?}");
 }
 
 pub(super) fn is_violated(run: &Session) -> bool {
@@ -76,7 +77,7 @@ pub(super) fn check_ending(attempt: &Attempt, acts: &[String], place: &str) -> b
     assert!(needed_acts(system).iter().all(|part| acts.iter().any(|act| act.contains(part))), "{place}: {acts:?}");
     for replay in system.challenge.patches.iter().map(|patch| replay(attempt, patch)) {
         let (is_broken, place) = (replay.broken_by.is_some(), format!("{place}, {}: {acts:?}", replay.patch.name.0));
-        assert_eq!(Harm::of(replay.system.round, &replay.run, Lang::En).has_parted(), is_broken, "{place}");
+        assert_eq!(replay.system.round.harm(&replay.run, Lang::En).has_parted(), is_broken, "{place}");
         match replay.patch.class {
             Class::Useless { .. } => assert!(is_broken, "{place}"),
             Class::Hole { round, .. } => {
