@@ -41,7 +41,7 @@
     return document.querySelectorAll(selector)[Number(index)];
   }
 
-  /** Whether the first challenge is no longer the next, as far as can be told without the app. */
+  /** Whether the next challenge may be something other than the start of the first, which only the app can tell. */
   function hasSolvedOne() {
     try { return shownMs !== undefined || localStorage.getItem("netsplit.challenges"); } catch { return false; }
   }

@@ -20,7 +20,7 @@ use crate::ui::browser::deferred::{Deferred, is_beginning};
 use crate::ui::browser::site_url;
 use crate::ui::model::challenge::setup;
 use crate::ui::model::route::challenge_hash;
-use crate::ui::site::challenge_progress::record;
+use crate::ui::site::challenge_progress::{progress, record, set_repair_due};
 use crate::ui::stage::pick::toggled;
 use crate::ui::stage::terms::Named;
 use crate::ui::stage::{Painter, Pick, Stage};
@@ -293,8 +293,12 @@ impl Hero {
 
     fn record_solution(&self, opening: &Opening) {
         if let Some(moves) = self.solution() {
+            let id = challenge_id(opening);
+            if progress().moves(&id).is_none() {
+                set_repair_due(true);
+            }
             // The challenge's own page warns of refused storage.
-            record(&challenge_id(opening), moves);
+            record(&id, moves);
         }
     }
 

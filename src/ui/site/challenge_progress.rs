@@ -13,3 +13,8 @@ pub fn progress() -> Progress {
 pub fn record(id: &str, moves: usize) -> bool {
     storage::set(KEY, &progress().with(id, moves).0)
 }
+
+/// See [`Progress::is_repair_due`]. If the browser refuses to store it, it lasts as long as the page.
+pub fn set_repair_due(is_due: bool) {
+    storage::set(KEY, &progress().with_repair_due(is_due).0);
+}

@@ -169,6 +169,37 @@ export default {
     assert.deepEqual(await chunks(home), ahead);
   },
 
+  async 'after a drop on the home page come the patches, whose verdict survives a reload and leads back to them'(visits) {
+    const visit = await visits.visit({ ...LAPTOP, calm: true, path: '#/' });
+    const { page } = visit;
+    await page.locator('.hero__lose').click();
+    await page.locator('[data-role=hero-repair]').waitFor();
+    await page.locator('[data-role=challenges]').click();
+    await visit.button('Now repair it').press('Enter');
+    await page.locator('[data-role=patch]', { hasText: 'Store each' }).press('Enter');
+    await heading(page, 'This is an idempotency key');
+    await page.reload();
+    await heading(page, 'This is an idempotency key');
+    await visit.button('Back to the patches').press('Enter');
+    assert.match(await page.locator('[data-role=patch]', { hasText: 'Store each' }).innerText(), /holds/);
+    await visit.follow('#/challenges/next');
+    await heading(page, 'Failed, but charged');
+    const [goal, tools] = await Promise.all(['[data-role=goal]', '.challenge__tools'].map((it) => page.locator(it).boundingBox()));
+    assert.ok(tools.y - (goal.y + goal.height) < 60, 'the goal stands just above the buttons');
+  },
+
+  async 'a run that reaches its limit says so, also after a reload, and Undo frees it'(visits) {
+    const visit = await visits.visit({ ...LAPTOP, calm: true, path: '#/challenges/load-balancing/captured' });
+    const { page } = visit;
+    const limit = page.locator('.challenge__news').getByText('has reached its limit');
+    for (let press = 0; press < 120 && !(await limit.count()); press++) await page.locator(FORWARD).press('Enter');
+    await limit.waitFor();
+    await page.reload();
+    await limit.waitFor();
+    await visit.button('Undo').press('Enter');
+    await limit.waitFor({ state: 'detached' });
+  },
+
   async 'a damaged address gets a message'(visits) {
     const visit = await visits.visit({ ...LAPTOP, calm: true, path: '#/challenges/retry/charged-tw' });
     const alert = (hasText) => visit.page.getByRole('alert').filter({ hasText }).waitFor();

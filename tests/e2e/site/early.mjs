@@ -105,11 +105,11 @@ export default {
     }
   },
 
-  async 'a visitor who has solved the first challenge is led to the second'(visits) {
+  async 'a visitor who has dropped the reply is led to the repair of the first challenge'(visits) {
     const page = await prerendered(visits, { ...LAPTOP, path: '', calm: true });
     await page.locator('.hero__lose').click();
     await page.locator('[data-role=challenges]').click();
     await start(page);
-    await page.getByRole('heading', { name: 'Failed, but charged' }).waitFor();
+    await page.getByRole('button', { name: 'Now repair it' }).waitFor();
   },
 };

@@ -6,7 +6,7 @@
 use super::super::{Mode, ModePlates, ModeWording, PENDING, RIGHT, WRONG, World, lies};
 use super::view::{computed, is_right};
 use crate::protocol;
-use crate::protocol::majority::{Client, Input, Majority, Message, Node, Output, Timer, Voter};
+use crate::protocol::majority::{Client, Input, Majority, Message, Node, Output, Timer, Variant, Voter};
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::scene::{Cell, Fact, Form, NodeKind, Pictogram, Piece, Spot, Tint, Zone};
@@ -57,7 +57,10 @@ impl ModePlates for Majority {
         match Self::node(world, id) {
             Some(Node::Module { .. }) => module_facts(world, id, round, lang, facts),
             Some(Node::Voter(state)) => {
-                let idle = Voter::default();
+                let mut idle = Voter::default();
+                if self.variants.has(Variant::InputUnchecked) {
+                    idle.answers.clone_from(&state.answers);
+                }
                 let state = if state.round >= round { state } else { &idle };
                 facts.timer(timer(Timer::Deadline));
                 voter_facts(self, world, id, state, lang, facts);
@@ -149,8 +152,12 @@ fn voter_facts(majority: &Majority, world: &World, id: NodeId, state: &Voter, la
     if let (Some(output), Some(input)) = (state.output, input_of(world, state.round)) {
         facts.tint(verdict_tint(matches!(output, Output::Value(value) if is_right(input, value))));
     }
-    let cells =
-        state.answers.iter().map(|(_, value)| Cell { label: value.to_string(), tint: tint(*value), solid: false });
+    // A voter that keeps old answers replaces them module by module, so it matters whose each is.
+    let keeps_answers = majority.variants.has(Variant::InputUnchecked);
+    let cells = state.answers.iter().map(|(module, value)| {
+        let label = if keeps_answers { format!("M{}: {value}", module.0 + 1) } else { value.to_string() };
+        Cell { label, tint: tint(*value), solid: false }
+    });
     let cells_left_out = 0;
     let answers = match state.answers.is_empty() {
         true => nothing(),
@@ -187,7 +194,8 @@ fn voter_facts(majority: &Majority, world: &World, id: NodeId, state: &Voter, la
         Some(_) if !is_silent => vec![Piece::Words(say!(lang, "unknown", "未知"))],
         _ => nothing(),
     });
-    facts.show(Fact::new("answers", lang.pick("counted", "计入"), answers));
+    let answers_label = if keeps_answers { lang.pick("keeps", "保留") } else { lang.pick("counted", "计入") };
+    facts.show(Fact::new("answers", answers_label, answers));
     facts.show(Fact::new("majority", label, votes));
     facts.show(Fact::new("output", lang.pick("output", "输出"), output));
 }

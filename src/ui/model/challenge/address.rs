@@ -1,8 +1,7 @@
 //! The addresses of challenges: `#/challenges`, `#/challenges/end`, and `#/challenges/LESSON/TASK` with optional links.
 
-use super::Challenge;
-use super::list;
 use super::progress::Progress;
+use super::{Challenge, Patch, list};
 use crate::homework::query::{unstuck, value};
 use crate::ui::model::route::{CHALLENGES, NEXT_CHALLENGE, challenge_hash};
 
@@ -31,6 +30,19 @@ impl Links<&str> {
         let (hash, separator) = (challenge_hash(&challenge.id(), self.run), if self.run.is_some() { '&' } else { '?' });
         hash + &self.dare.map(|dare| format!("{separator}dare={dare}")).unwrap_or_default()
     }
+}
+
+/// The address of a patch's verdict, from that of the solution which is replayed on it.
+pub fn with_patch(hash: &str, challenge: &Challenge, patch: &Patch) -> String {
+    let number = challenge.patches.iter().take_while(|other| *other != patch).count() + 1;
+    format!("{hash}&patch={number}")
+}
+
+/// The patch whose verdict an address asks for.
+pub fn asked_patch(hash: &str, challenge: &Challenge) -> Option<&'static Patch> {
+    let (_, query) = hash.split_once('?')?;
+    let number: usize = unstuck(value(query, "patch")?).parse().ok()?;
+    challenge.patches.get(number.checked_sub(1)?)
 }
 
 pub fn parse<'a>(hash: &'a str, progress: &Progress) -> Asked<'a> {

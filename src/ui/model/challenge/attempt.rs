@@ -204,6 +204,11 @@ impl Attempt {
         goal_step(self.run(), self.round()).is_some()
     }
 
+    /// Whether the run can take no further step or move.
+    pub fn is_at_limit(&self) -> bool {
+        self.run.status().at_limit && !self.is_solved()
+    }
+
     pub fn can_undo(&self) -> bool {
         self.marks.len() > 1
     }

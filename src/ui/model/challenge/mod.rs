@@ -74,6 +74,11 @@ impl Challenge {
         [self.unpatched()].into_iter().chain(holes.map(|patch| self.unpatched().with(patch)))
     }
 
+    /// Whether any of its rounds is won. A dare can lead to a later one first.
+    pub fn is_solved(&'static self, progress: &Progress) -> bool {
+        self.rounds().any(|system| system.moves(progress).is_some())
+    }
+
     /// The patch that holds.
     pub fn fix(&self) -> Option<&'static Patch> {
         self.patches.iter().find(|patch| matches!(patch.class, Class::Holds { .. }))
@@ -177,7 +182,16 @@ pub enum Class {
     /// It stops that trick, and falls to another. `id` names its round in the stored progress.
     Hole { id: &'static str, round: &'static Round },
     /// `system` takes the place of [`Round::system`], and `price` is true of every run.
-    Holds { known_as: Option<Words>, system: Words, price: Words },
+    Holds { held: Held, system: Words, price: Words },
+}
+
+/// What the verdict says of a patch that has held.
+#[derive(Copy, Clone)]
+pub enum Held {
+    /// Its name, if it is one of several. [`Challenge::remedy`] then gives the reason.
+    KnownAs(Words),
+    /// The reason, in words that are true of every run. The remedy has been read before.
+    Because(Words),
 }
 
 /// What is played: a challenge's system, with or without a patch, under the rules of one of its rounds.

@@ -4,7 +4,7 @@ use super::names::PlainNames;
 use super::program::Program;
 use super::{Words, in_lang};
 use crate::i18n::Lang;
-use crate::scene::{Fact, Form, Scene, Spot, Zone};
+use crate::scene::{Fact, Form, Piece, Scene, Spot, Zone};
 use crate::session::{Outcome, Session};
 use crate::sim::{Micros, NodeId};
 use crate::ui::model::thing::Thing;
@@ -54,11 +54,22 @@ pub struct PlateRows {
     width_px: Option<f64>,
     /// The rows that the facts leave free for a queue's tiles.
     queue_rows: usize,
+    /// If it is above one, each cell of a fact has a row to itself, and there are at most this many.
+    cell_rows: usize,
 }
 
 impl PlateRows {
     pub const fn of(nodes: &'static str, facts: &'static [&'static str]) -> Self {
-        Self { nodes, facts, label: None, has_role: false, has_answer: false, width_px: None, queue_rows: 0 }
+        Self {
+            nodes,
+            facts,
+            label: None,
+            has_role: false,
+            has_answer: false,
+            width_px: None,
+            queue_rows: 0,
+            cell_rows: 1,
+        }
     }
 
     pub const fn of_clients(nodes: &'static str) -> Self {
@@ -81,9 +92,18 @@ impl PlateRows {
         Self { queue_rows, ..self }
     }
 
-    fn count(&self) -> usize {
-        self.facts.len() + self.queue_rows + usize::from(self.has_answer)
+    pub const fn with_cells_in_rows(self, cell_rows: usize) -> Self {
+        Self { cell_rows, ..self }
     }
+
+    fn count(&self) -> usize {
+        self.facts.len() + self.queue_rows + (self.cell_rows - 1) + usize::from(self.has_answer)
+    }
+}
+
+fn row_for_each_cell(fact: &Fact) -> Vec<Fact> {
+    let [Piece::Cells(cells, _)] = &fact.value[..] else { return vec![fact.clone()] };
+    cells.iter().map(|cell| Fact::new(fact.id, fact.label, vec![Piece::Cells(vec![cell.clone()], 0)])).collect()
 }
 
 /// What has become of a client's latest request.
@@ -159,6 +179,9 @@ impl Picture {
             let find = |id: &str| plate.facts.iter().find(|fact| fact.id == id);
             let facts = rows.facts.iter().filter_map(|ids| ids.split('|').find_map(find)).cloned();
             plate.facts = facts.collect();
+            if rows.cell_rows > 1 {
+                plate.facts = plate.facts.iter().flat_map(row_for_each_cell).collect();
+            }
             if let Some((label, fact)) = rows.label.zip(plate.facts.first_mut()) {
                 fact.label = in_lang(label, lang);
                 fact.value.truncate(1);

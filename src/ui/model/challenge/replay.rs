@@ -1,9 +1,9 @@
 //! The learner's moves, replayed on a patched system. What is said to have happened is read from that run.
 
 use super::attempt::{self, Attempt};
-use super::events::{self, Event};
+use super::events::{self, Event, Kind};
 use super::playback::Playback;
-use super::{Class, Patch, Round, System, in_lang};
+use super::{Class, Held, Patch, Round, System, in_lang};
 use crate::i18n::{Lang, say};
 use crate::lessons::Opening;
 use crate::session::{Outcome, Params, STEPS_MAX, Session};
@@ -144,14 +144,15 @@ impl Replay {
 
     /// What has happened instead of the harm.
     pub fn sentences(&self, lang: Lang) -> Vec<String> {
-        // Where neither an event nor changed lines show the fix at work, its rule says why it has held.
-        let rule = match self.patch.class {
-            Class::Holds { system, .. } if self.broken_by.is_none() && !self.system.challenge.offers_choice() => {
-                Some(in_lang(system, lang).to_owned())
-            }
-            _ => None,
-        };
-        let mut sentences = Vec::from_iter(self.safeguard.and_then(|event| event.sentence(&self.run, lang)).or(rule));
+        let mut sentences = Vec::new();
+        if let Class::Holds { held: Held::Because(why), .. } = self.patch.class
+            && self.broken_by.is_none()
+        {
+            sentences.push(in_lang(why, lang).to_owned());
+        }
+        // That a message arrives explains nothing.
+        let safeguard = self.safeguard.filter(|event| event.kind >= Kind::MinorNote);
+        sentences.extend(safeguard.and_then(|event| event.sentence(&self.run, lang)));
         let mut history = self.run.history(REQUESTS_MAX, lang);
         history.retain(|it| self.own_requests_from.is_some_and(|from| it.invoked.at >= from));
         let waiting = history.iter().find(|it| Some(it.invoked.record) == self.kept_waiting);

@@ -8,7 +8,7 @@ use crate::ui::browser::animation::{FRAME_MS_MAX, Frames, reduced_motion};
 use crate::ui::browser::focus::{bring, come_to, find};
 use crate::ui::browser::settings::Prefs;
 use crate::ui::browser::site_url;
-use crate::ui::model::challenge::address::Links;
+use crate::ui::model::challenge::address::{self, Links};
 use crate::ui::model::challenge::attempt::{Attempt, Refusal};
 use crate::ui::model::challenge::dare::Beginning;
 use crate::ui::model::challenge::names::PlainNames;
@@ -17,8 +17,8 @@ use crate::ui::model::challenge::playback::Playback;
 use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::replay::Replay;
 use crate::ui::model::challenge::tools::Offer;
-use crate::ui::model::challenge::{Challenge, Patch, System};
-use crate::ui::site::challenge_progress::{progress, record};
+use crate::ui::model::challenge::{Challenge, Patch, System, list};
+use crate::ui::site::challenge_progress::{progress, record, set_repair_due};
 use crate::ui::stage::{Painter, Pick};
 use kit::board::Staging;
 use kit::session::harm::Harm;
@@ -146,6 +146,15 @@ impl Component for Controller {
             last_frame_ms: None,
             focus: None,
         };
+        if list::number(challenge) == 1 && progress().is_repair_due() {
+            set_repair_due(false);
+        }
+        if let Some(patch) = address::asked_patch(&site_url::asked(), challenge)
+            && page.attempt.is_solved()
+        {
+            page.view = View::Replay(Replay::of(&page.attempt, patch, opening).0);
+            page.tried.push(patch);
+        }
         page.draw(ctx.props().prefs.lang());
         if warning.is_none() {
             page.keep_address();
@@ -366,10 +375,16 @@ impl Controller {
         self.attempt.run().link().ok().filter(|_| is_begun)
     }
 
-    /// A reload goes on with the same run.
+    /// A reload goes on with the same run, or the same verdict.
     fn keep_address(&self) {
         let (run, dare) = (self.link(), self.dare.as_ref().and_then(|dare| dare.run().link().ok()));
-        let hash = Links { run: run.as_deref(), dare: dare.as_deref() }.hash(self.attempt.system.challenge);
+        let challenge = self.attempt.system.challenge;
+        let mut hash = Links { run: run.as_deref(), dare: dare.as_deref() }.hash(challenge);
+        if let Some(replay) = self.replay()
+            && run.is_some()
+        {
+            hash = address::with_patch(&hash, challenge, replay.patch);
+        }
         // With a hash, the first challenge's own page would no longer be shown while it loads.
         if hash != site_url::asked() {
             site_url::replace(&hash);

@@ -154,6 +154,9 @@ impl Controller {
                 if self.open_dare().is_some() && self.replay().is_none() {
                     <li>{ action("watch", "btn", lang.pick("Watch the sender's run", "看发起者的运行"), Msg::WatchDare, ctx) }</li>
                 }
+                if challenge.offers_choice() && self.replay().is_some() {
+                    <li>{ action("repair", "btn", lang.pick("Back to the patches", "回到各个补丁"), Msg::ListPatches, ctx) }</li>
+                }
                 <li><a href={lesson.hash()}>{ say!(lang, "The lesson: {title}", "这一课：{title}") }</a></li>
                 if let Some(link) = link {
                     <li><CopyButton label={lang.pick("Dare somebody", "向别人发起挑战")} text={site_url::site() + &Links { run: None, dare: Some(&*link) }.hash(challenge)} {lang} /></li>

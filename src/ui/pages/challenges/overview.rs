@@ -14,7 +14,7 @@ use yew::prelude::*;
 pub fn page(warning: Option<String>, lang: Lang) -> Html {
     let progress = progress();
     let (count, next) = (list::all().count(), list::unsolved(&progress));
-    let solved = list::all().filter(|it| progress.moves(&it.id()).is_some()).count();
+    let solved = list::all().filter(|it| it.is_solved(&progress)).count();
     let group = |(title, challenges): &(_, &[&'static Challenge])| {
         html! {
             <section>
@@ -51,17 +51,19 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
 }
 
 fn row(challenge: &'static Challenge, progress: &Progress, is_next: bool, lang: Lang) -> Html {
-    let moves = progress.moves(&challenge.id());
+    let is_solved = challenge.is_solved(progress);
     html! {
-        <li data-solved={moves.map(|_| "")}>
+        <li data-solved={is_solved.then_some("")}>
             <a href={challenge_hash(&challenge.id(), None)} aria-current={is_next.then_some("step")}>
                 <b>{ list::number(challenge) }</b>
                 <span>{ in_lang(challenge.title, lang) }</span>
-                if let Some(moves) = moves {
+                if is_solved {
                     <small>
-                        <span class="unseen">{ lang.pick("solved in ", "已完成：") }</span>{ move_count(moves, lang) }
-                        if moves <= challenge.first.best_moves {
-                            <span role="img" aria-label={lang.pick(", the best known", "，已知最少")}>{ " ★" }</span>
+                        if let Some(moves) = progress.moves(&challenge.id()) {
+                            <span class="unseen">{ lang.pick("solved in ", "已完成：") }</span>{ move_count(moves, lang) }
+                            if moves <= challenge.first.best_moves {
+                                <span role="img" aria-label={lang.pick(", the best known", "，已知最少")}>{ " ★" }</span>
+                            }
                         }
                         if challenge.offers_choice() { { " " }{ dots(challenge, progress, lang) } }
                     </small>

@@ -6,7 +6,7 @@ use super::view::button;
 use crate::i18n::{Lang, say};
 use crate::ui::model::challenge::program::{Change, Line, diff};
 use crate::ui::model::challenge::replay::{Attack, Replay};
-use crate::ui::model::challenge::{Class, Patch, in_lang};
+use crate::ui::model::challenge::{Class, Held, Patch, in_lang};
 use crate::ui::site::challenge_progress::progress;
 use yew::prelude::*;
 
@@ -102,8 +102,8 @@ impl Controller {
             (Class::Useless { why, .. }, attack) => {
                 if attack == Some(Attack::Stored) {
                     add((
-                        "Your moves were made for another program and miss this one, so this run shows the first round's trick, timed anew.",
-                        "你的操作是针对另一个程序的，在这里没有打中，所以这次运行演示的是第一回合的手法，并重新调整了时机。",
+                        "Your own moves happen to miss this patch. But the first round's trick still works, as this run shows.",
+                        "你的操作碰巧没有打中这个补丁。但第一回合的手法仍然管用，这次运行演示的就是它。",
                     ));
                 }
                 add(*why);
@@ -123,12 +123,11 @@ impl Controller {
                 }
             }
             (Class::Holds { .. }, Some(_)) => ("Your moves beat the fix too", "修复也挡不住你的操作"),
-            (Class::Holds { known_as, .. }, None) => {
-                if challenge.offers_choice() {
-                    add(challenge.remedy);
-                }
-                known_as.unwrap_or(("The fix held", "修复挡住了"))
+            (Class::Holds { held: Held::KnownAs(name), .. }, None) => {
+                add(challenge.remedy);
+                *name
             }
+            (Class::Holds { .. }, None) => ("The fix held", "修复挡住了"),
         };
         (in_lang(heading, lang), sentences)
     }

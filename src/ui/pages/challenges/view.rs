@@ -56,8 +56,8 @@ impl Controller {
             let target = it.target_dyn_into::<Element>();
             target.filter(|it| it.class_name() == "challenge__buttons").map(|_| Msg::EarlyPress)
         });
-        let (news, is_stuck) =
-            (self.names.apply(&self.news(prefs.lang())), self.warning == Some(Warning::NothingHappens));
+        let news = self.names.apply(&self.news(prefs.lang()));
+        let is_stuck = self.warning == Some(Warning::NothingHappens) || self.attempt.is_at_limit();
         let is_fresh = !is_over && !self.attempt.can_undo() && !is_stuck;
         let is_dared = is_fresh && self.open_dare().is_some();
         let style = format!("--stage:{}px", self.system().round.picture.height_px(&Program::of(self.system())));
@@ -154,6 +154,13 @@ impl Controller {
         }
         if self.playback.is_some() || matches!(self.view, View::Dare) {
             return String::new();
+        }
+        if self.attempt.is_at_limit() {
+            return say!(
+                lang,
+                "This run has reached its limit, and cannot go on. Press Undo, or start again from the menu.",
+                "这次运行已达到上限，无法继续。请点击“撤销”，或从菜单重新开始。"
+            );
         }
         if self.warning == Some(Warning::NothingHappens) {
             let span = short(HORIZON);

@@ -6,7 +6,7 @@ use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 use kit::session::Returned;
 
 const SERVERS: &str = "S1 S2 S3 S4 S5 S6";
@@ -73,7 +73,10 @@ pub static LWW: Challenge = Challenge {
         event: Some(Pattern::note("learned")),
         settles_in: Micros::from_s(1),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "Each addition is in the count of its own replica, so no other can overwrite it.",
+                "每次加法都记在所在副本自己的计数里，所以不会被别的加法覆盖。",
+            )),
             system: (
                 "Each replica adds only to its own count. When they compare, they keep the larger of each count, and the total is their sum.",
                 "每个副本只累加自己的那项计数。比对时每项都取较大的那个，总数就是各项之和。",
@@ -145,7 +148,10 @@ pub static OVERDRAW: Challenge = Challenge {
         event: Some(Pattern::note("blocked")),
         settles_in: Micros::from_s(3),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "No client can change an account that another has checked, until that withdrawal is final.",
+                "一个客户端检查过的账户，在它的取款最终完成之前，别的客户端都不能修改。",
+            )),
             system: (
                 "A client reads the accounts x and y, and withdraws if together they cover the sum. This database locks both until the withdrawal is final.",
                 "客户端先读取账户 x 和 y，两者之和够用才取款。这个数据库会锁住两个账户，直到取款最终完成。",
@@ -213,10 +219,13 @@ pub static CAPTURED: Challenge = Challenge {
         event: Some(Pattern::note("ejected")),
         settles_in: Micros::ZERO,
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "The balancer now counts errors, so it can leave out a server that only looks idle.",
+                "均衡器现在会统计错误，所以能摘除只是看起来空闲的服务器。",
+            )),
             system: (
-                "The balancer sends each request to the server with the fewest unanswered ones. It leaves a server out for a while after several errors in a row.",
-                "均衡器把每个请求交给未答复请求最少的服务器。连续出错几次的服务器会被暂时摘除。",
+                "The balancer sends each request to the server with the fewest unanswered ones. After several errors in a row it leaves a server out for a while, but only one at a time.",
+                "均衡器把每个请求交给未答复请求最少的服务器。连续出错几次的服务器会被暂时摘除，但同一时间只摘除一台。",
             ),
             price: (
                 "While a server is left out, the others carry its load, even if it has recovered.",
@@ -251,8 +260,8 @@ pub static STORM: Challenge = Challenge {
         hints: [
             ("What do the clients pile up while the service is away?", "服务不在的时候，客户端会攒下什么？"),
             (
-                "Crash the service for two seconds. Restart it, and let eleven seconds pass.",
-                "让服务崩溃两秒。重启它，然后等十一秒。",
+                "Crash the service for two seconds. Restart it, and let twelve seconds pass.",
+                "让服务崩溃两秒。重启它，然后等十二秒。",
             ),
         ],
         near_miss: None,
@@ -274,7 +283,10 @@ pub static STORM: Challenge = Challenge {
         event: Some(Pattern::note_with("stopped-trying", r#""budget""#)),
         settles_in: Micros::from_s(1),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "The budget limits the repeated calls, so the service can work off its queue.",
+                "预算限制了重发的调用，所以服务能把积压处理完。",
+            )),
             system: (
                 "Twenty clients repeat calls that take over 250\u{a0}ms. Each has a retry budget, so it can repeat only a small share of them.",
                 "二十个客户端会重发超过 250\u{a0}ms 的调用。每个客户端都有重试预算，所以只能重发一小部分。",

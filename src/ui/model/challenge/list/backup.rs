@@ -6,19 +6,23 @@ use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, RECORD};
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 
 const WRITE: Tool = Tool::new(("Write x = 1", "写入 x = 1"), "request C1 put x 1");
 const CRASH: Tool = Tool::crash(("Crash a server", "让服务器崩溃"), "S1 S2");
 
 const ANSWER: Line =
     Line::in_text(("primary: log a write, and answer “written”", "主节点：把写入记进日志，答复“已写入”"));
-const COPY: Line =
-    Line::in_text(("primary: every 2 s, copy the log to the backup", "主节点：每 2 s 把日志复制给备节点"));
+const COPY: Line = Line::in_text((
+    "primary: copy the log to the backup when it joins, and every 2 s",
+    "主节点：备节点加入时把日志复制给它，此后每 2 s 一次",
+));
 const SEND: Line =
     Line::in_text(("primary: log a write, and send it to the backup", "主节点：把写入记进日志，并发给备节点"));
-const REPLACE: Line =
-    Line::in_text(("view service: replace a server after 0.5 s of silence", "视图服务：服务器沉默 0.5 s 就替换它"));
+const REPLACE: Line = Line::in_text((
+    "view service: replace a server after 0.5 s of silence, if the other is ready",
+    "视图服务：服务器沉默 0.5 s，且另一台已就绪，就替换它",
+));
 
 const FIRST: Round = Round {
     task: "lose-one",
@@ -98,7 +102,7 @@ pub static LOSE_ONE: Challenge = Challenge {
             event: Some(Pattern::note("appended").of("S2")),
             settles_in: Micros::from_s(2),
             class: Class::Holds {
-                known_as: Some(("This is synchronous replication", "这就是同步复制")),
+                held: Held::KnownAs(("This is synchronous replication", "这就是同步复制")),
                 system: FIRST.system,
                 price: (
                     "Every write waits for a round trip to the backup. While only the link between the two is cut, no write is answered.",
@@ -112,8 +116,8 @@ pub static LOSE_ONE: Challenge = Challenge {
             program: &[
                 SEND,
                 Line::in_text((
-                    "primary: answer when the backup has it, or after 0.5 s",
-                    "主节点：等备节点存下它，或过了 0.5 s，再答复",
+                    "primary: answer when the backup has it or is out of the view, or after 0.5 s",
+                    "主节点：等备节点存下它或被移出视图，或过了 0.5 s，再答复",
                 )),
                 REPLACE,
             ],
@@ -128,8 +132,8 @@ pub static LOSE_ONE: Challenge = Challenge {
                 ANSWER,
                 COPY,
                 Line::in_text((
-                    "view service: replace a server after 2 s of silence",
-                    "视图服务：服务器沉默 2 s 才替换它",
+                    "view service: replace a server after 2 s of silence, if the other is ready",
+                    "视图服务：服务器沉默 2 s，且另一台已就绪，才替换它",
                 )),
             ],
             event: None,

@@ -16,7 +16,8 @@ const ABORTED: Pattern = Pattern::note_with("wrote", r#""aborted""#);
 const VOTE: Line =
     Line::in_text(("lock the account, vote yes, and be “in doubt”", "锁住账户，投赞成票，进入“存疑”状态"));
 const WAIT: Line = Line::in_text(("wait 300 ms for the decision", "等待决定，最多 300 ms"));
-const ASK: Line = Line::in_text(("if none came, ask for it, and wait again", "没等到，就去询问，然后接着等"));
+const ASK: Line =
+    Line::in_text(("if none came, or after a restart, keep asking for it", "没等到，或者重启之后，就反复询问"));
 
 const FIRST: Round = Round {
     task: "block",
@@ -130,7 +131,11 @@ pub static BLOCK: Challenge = Challenge {
         Patch {
             name: ("Stop waiting", "不再等待"),
             settings: "variant=doubt-aborts",
-            program: &[VOTE, WAIT, Line::in_text(("if none came, abort", "没等到，就中止"))],
+            program: &[
+                VOTE,
+                WAIT,
+                Line::in_text(("if none came, or after a restart, abort", "没等到，或者重启之后，就中止")),
+            ],
             event: Some(ABORTED),
             settles_in: Micros::from_s(1),
             class: Class::Hole { id: "aborts", round: &ABORTS },
@@ -141,9 +146,16 @@ pub static BLOCK: Challenge = Challenge {
             program: &[
                 VOTE,
                 Line::in_text(("note the coordinator's advance notice, “pre-commit”", "记下协调者的预告“预提交”")),
-                WAIT,
+                Line::in_text((
+                    "wait for the decision: B1 for 160 ms, B2 for 320 ms",
+                    "等待决定：B1 等 160 ms，B2 等 320 ms",
+                )),
                 Line::in_text(("if none came, decide with whoever answers:", "没等到，就和答复的银行一起决定：")),
                 Line::in_text(("commit if one of you has the notice, else abort", "有谁收到过预告就提交，否则中止")),
+                Line::in_text((
+                    "a restarted bank has no say and waits, unless both have restarted",
+                    "重启过的银行不参与决定，只能等待，除非两家都重启过",
+                )),
             ],
             event: Some(ABORTED),
             settles_in: Micros::from_s(1),

@@ -6,7 +6,7 @@ use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 
 const READ: Tool = Tool::new(("A1 reads", "A1 读取"), "request A1 read");
 const RAISE: Tool = Tool::new(("A2 raises the price", "A2 涨价"), "request A2 raise");
@@ -26,8 +26,8 @@ const FIRST: Round = Round {
     hints: [
         ("What does A1 put into the cache between A2's two steps?", "在 A2 的两步之间，A1 会把什么放进缓存？"),
         (
-            "Raise, and hold up A2's message to DB. Let A1 read. Let the message go, wait for A2's answer, and read again.",
-            "涨价，扣住 A2 发给 DB 的消息。让 A1 读取。放行消息，等 A2 得到答复，再读一次。",
+            "Raise, and hold up A2's message to DB. Let A1 read, and wait for its answer. Then let the message go, wait for A2's answer, and read again.",
+            "涨价，扣住 A2 发给 DB 的消息。让 A1 读取，等它得到答复。然后放行消息，等 A2 得到答复，再读一次。",
         ),
     ],
     near_miss: Some(NearMiss {
@@ -52,8 +52,8 @@ const DELETE_TWICE: Round = Round {
             "A2 答复之前，会等数据库发给缓存的那条消息吗？",
         ),
         (
-            "Get the old price into the cache, as before. When DB has raised the price, hold up its message to the cache. Read after A2 has its answer.",
-            "像之前一样把旧价格放进缓存。等 DB 涨价后，扣住它发给缓存的消息。等 A2 得到答复后再读取。",
+            "Get the old price into the cache, as before, and let A2's message go. When DB has raised the price, hold up its message to the cache. Read after A2 has its answer.",
+            "像之前一样把旧价格放进缓存，再放行 A2 的消息。等 DB 涨价后，扣住它发给缓存的消息。等 A2 得到答复后再读取。",
         ),
     ],
     flaw: (
@@ -105,7 +105,7 @@ pub static EARLY_DELETE: Challenge = Challenge {
             event: Some(Pattern::note("deleted")),
             settles_in: Micros::from_s(1),
             class: Class::Holds {
-                known_as: Some(("This is cache-aside, with leases", "这就是带租约的旁路缓存")),
+                held: Held::KnownAs(("This is cache-aside, with leases", "这就是带租约的旁路缓存")),
                 system: FIRST.system,
                 price: (
                     "A writer that crashes between its two steps leaves the old price in the cache.",

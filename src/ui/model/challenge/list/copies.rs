@@ -5,7 +5,7 @@ use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 use kit::session::Returned;
 
 pub static STALE_READ: Challenge = Challenge {
@@ -72,7 +72,10 @@ pub static STALE_READ: Challenge = Challenge {
         event: None,
         settles_in: Micros::from_s(1),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "Of any two servers that a read asks, at least one has the answered write.",
+                "读取问到的任意两台服务器中，至少有一台存着已答复的写入。",
+            )),
             system: (
                 "Three servers keep copies of x. A write is answered once two of them have it, and a read takes the newer of two copies.",
                 "三台服务器各存一份 x。有两台存下，写入才得到答复；读取在两份中取较新的。",
@@ -136,8 +139,8 @@ pub static BREAK_MACHINE: Challenge = Challenge {
         evidence: None,
         is_win: None,
         flaw: (
-            "Two of the key's three copies had their place on the same node. So the key could survive one crash, and not two.",
-            "这个键的三份副本里，有两份落在同一个节点上。所以它只经得起一次崩溃，经不起两次。",
+            "Two of the key's three copies had their place on the same node. So two crashes were enough. If a running node shows the key too, that does not help: the router reads only from the places in its present ring.",
+            "这个键的三份副本里，有两份落在同一个节点上。所以两次崩溃就够了。即使还有正在运行的节点显示着这个键，也无济于事：路由器只从当前的环指定的位置读取。",
         ),
     },
     remedy: ("When placing a copy, skip every node that already has one.", "放置副本时，跳过已经有一份副本的节点。"),
@@ -148,7 +151,10 @@ pub static BREAK_MACHINE: Challenge = Challenge {
         event: None,
         settles_in: Micros::from_ms(100),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "Each key is on three different nodes, so two crashes leave one copy.",
+                "每个键都在三个不同的节点上，所以两次崩溃之后还剩一份。",
+            )),
             system: (
                 "The router stores each key (k2, k3, k4) three times on servers, called nodes, to survive two crashes. It picks three different nodes.",
                 "路由器为每个键（k2、k3、k4）在服务器（叫作节点）上保存三份副本，目的是经得起两个节点崩溃。它把副本放在三个不同的节点上。",

@@ -9,7 +9,7 @@ use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::terms::{LOG, Term};
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 use kit::session::RunReader;
 
 pub const SERVERS: &str = "S1 S2 S3";
@@ -121,8 +121,8 @@ pub const AS_LONG: Round = Round {
             "一份日志能不能和别的一样长，记的却是另一次写入？",
         ),
         (
-            "Write x, and cut S1 off once it has logged it. Let the new leader commit y. Then cut that leader off instead, and start an election at S1 once it is a follower.",
-            "写入 x，等 S1 一记下就隔离它。让新的领导者提交 y。然后改为隔离这个领导者，等 S1 成为跟随者，就在 S1 发起选举。",
+            "Write x, and cut S1 off once it has logged it. Wait for a new leader, write y, and wait until y is committed. Then cut that leader off instead, and start an election at S1 once it is a follower.",
+            "写入 x，等 S1 一记下就隔离它。等选出新的领导者，再写入 y，并等到 y 提交。然后改为隔离这个领导者，等 S1 成为跟随者，就在 S1 发起选举。",
         ),
     ],
     near_miss: Some(NearMiss {
@@ -185,7 +185,7 @@ pub static BREAK_LOG: Challenge = Challenge {
             event: Some(Pattern::note("vote-refused-old-log")),
             settles_in: Micros::from_ms(20),
             class: Class::Holds {
-                known_as: Some(("This is Raft's election restriction", "这就是 Raft 的选举限制")),
+                held: Held::KnownAs(("This is Raft's election restriction", "这就是 Raft 的选举限制")),
                 system: FIRST.system,
                 price: (
                     "A server whose log is behind cannot win, so an election can take longer.",

@@ -5,7 +5,7 @@ use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, Pace, Patch, Round};
 
 /// It parts the server from the clients too. Otherwise a client's retry would bring it the write that it has to lack.
 const CUT_OFF: Tool = Tool::new(("Cut a server off", "隔离服务器"), "partition {0} | {1},C1,C2")
@@ -53,8 +53,8 @@ pub static FIGURE_8: Challenge = Challenge {
                 "能不能让两份日志都有某个条目，而第三份没有它，末尾的任期却更新？",
             ),
             (
-                "Write x, and cut S1 off once it has logged it. Write y, and once the new leader has logged it, cut that leader off instead. When x is committed, cut S1 off instead.",
-                "写入 x，等 S1 一记下就隔离它。写入 y，等新的领导者一记下，就改为隔离这个领导者。等 x 提交后，再改为隔离 S1。",
+                "Write x, and cut S1 off once it has logged it. Wait for a new leader, and then write y. Once that leader has logged y, cut it off instead. When x is committed, cut S1 off instead.",
+                "写入 x，等 S1 一记下就隔离它。等选出新的领导者，再写入 y。等这个领导者一记下 y，就改为隔离它。等 x 提交后，再改为隔离 S1。",
             ),
         ],
         evidence: Some(Pattern::note("truncated")),
@@ -82,7 +82,10 @@ pub static FIGURE_8: Challenge = Challenge {
         event: None,
         settles_in: Micros::from_ms(20),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "An old entry is committed only with one of the leader's own term. From then on, no server that lacks it can be elected.",
+                "旧条目只会连同领导者自己任期的条目一起提交。从那以后，缺少它的服务器就无法当选。",
+            )),
             system: (
                 "A leader commits an entry of an earlier term only together with one of its own.",
                 "更早任期的条目，领导者只会连同自己任期的条目一起提交。",

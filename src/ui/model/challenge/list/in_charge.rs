@@ -6,7 +6,7 @@ use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 
 const FOLLOWER: Term = Term::new(
     ("follower", "跟随者"),
@@ -82,7 +82,10 @@ pub static BREAK_ALONE: Challenge = Challenge {
         event: Some(Pattern::note("decided")),
         settles_in: Micros::from_s(2),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "The backup waits for the referee, which names only one server to be in charge.",
+                "备节点会等裁判发话，而裁判只指定一台服务器来主事。",
+            )),
             system: (
                 "L is the referee: its “view” names the primary. If L hears only one server, that one goes on alone. This backup takes over only when L says so.",
                 "L 是裁判：它的“视图”规定谁是主节点。如果 L 只听得到一台服务器，就由那台单独工作。这个备节点只在 L 发话时才接手。",
@@ -203,7 +206,10 @@ pub static BREAK_VOTE: Challenge = Challenge {
         event: Some(Pattern::arrival("V-")),
         settles_in: Micros::from_ms(10),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "A vote on disk survives a restart. So a second candidate in the same term is told “no vote”.",
+                "磁盘上的投票在重启后还在。所以同一任期的第二个候选人只会得到“不投”。",
+            )),
             system: (
                 "Each server has one vote in each election, or term, and two votes make a leader. These servers keep their vote on disk. S1 and S3 cannot reach each other.",
                 "每轮选举（任期）中，每台服务器只有一票，得到两票就成为领导者。这些服务器把投票记在磁盘上。S1 和 S3 互不相通。",

@@ -5,7 +5,7 @@ use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 
 const LEASE: Line = Line::in_text(("lock service: let a lock expire after 10 s", "锁服务：锁在 10 s 后过期"));
 const ACCEPT_ALL: Line = Line::in_text(("storage: accept every read and write", "存储：接受所有读取和写入"));
@@ -30,7 +30,7 @@ const FIRST: Round = Round {
     hints: [
         ("After which step does a worker no longer look at its lock?", "过了哪一步，工作节点就不再看它的锁了？"),
         (
-            "Give W1 a job, and pause it when it has checked the lock but not yet sent its write. Let W2 do a job. Then resume W1.",
+            "Give W1 a job, and pause it when it has checked the lock but not yet sent its write. Let W2 finish a job. Then resume W1.",
             "给 W1 派作业，等它检查完锁、还没发出写入时暂停它。让 W2 做完一个作业，再让 W1 继续。",
         ),
     ],
@@ -134,7 +134,7 @@ pub static BREAK_TOKEN: Challenge = Challenge {
             event: Some(Pattern::note("refused")),
             settles_in: Micros::from_ms(100),
             class: Class::Holds {
-                known_as: Some(("This is a fencing token", "这就是防护令牌")),
+                held: Held::KnownAs(("This is a fencing token", "这就是防护令牌")),
                 system: FIRST.system,
                 price: (
                     "The storage has to check every token, and a worker that it refuses has worked in vain.",

@@ -63,7 +63,7 @@ pub fn number(challenge: &Challenge) -> usize {
     all().take_while(|other| *other != challenge).count() + 1
 }
 
-/// The first that is not solved.
+/// The first that is not solved. A win on the home page leaves the first one's patches to be seen.
 pub fn unsolved(progress: &Progress) -> Option<&'static Challenge> {
-    all().find(|challenge| progress.moves(&challenge.id()).is_none())
+    all().find(|challenge| progress.is_repair_due() || !challenge.is_solved(progress))
 }

@@ -6,7 +6,7 @@ use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 
 const PROPOSE_1: Tool = Tool::new(("P1 proposes 1", "P1 提议 1"), "request P1 propose 1");
 const PROPOSE_2: Tool = Tool::new(("P2 proposes 2", "P2 提议 2"), "request P2 propose 2");
@@ -84,8 +84,8 @@ const PROMISE_IN_MEMORY: Round = Round {
             "哪个接受者必须给两个值都投票？是哪个承诺挡着它？",
         ),
         (
-            "Let both propose, and drop the message from P2 to A3. When P1 asks for votes, crash A2 and restart it. Then go on.",
-            "让两者都提议，丢弃 P2 发给 A3 的消息。等 P1 请求投票时，让 A2 崩溃并重启。然后继续。",
+            "Let P1 propose, and P2 right after it. Drop the message from P2 to A3. When P1 asks for votes, crash A2 and restart it. Then go on.",
+            "让 P1 提议，紧接着让 P2 提议。丢弃 P2 发给 A3 的消息。等 P1 请求投票时，让 A2 崩溃并重启。然后继续。",
         ),
     ],
     evidence: Some(Pattern::note("learned").of("P2")),
@@ -158,7 +158,7 @@ pub static BREAK_QUORUMS: Challenge = Challenge {
             event: Some(Pattern::note("learned")),
             settles_in: Micros::from_ms(50),
             class: Class::Holds {
-                known_as: Some(("This is quorum intersection", "这就是法定人数相交")),
+                held: Held::KnownAs(("This is quorum intersection", "这就是法定人数相交")),
                 system: FIRST.system,
                 price: (
                     "A proposer that reaches only one acceptor has to wait.",

@@ -5,7 +5,7 @@ use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round, setup};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round, setup};
 
 pub const PAY: Tool = Tool::new(("Pay 5", "付款 5"), "request C1 pay 5");
 pub const CRASH_SERVICE: Tool = Tool::crash(("Crash the service", "让服务崩溃"), "S");
@@ -49,6 +49,7 @@ const FIRST: Round = Round {
 };
 
 const KEY_IN_MEMORY: Round = Round {
+    picture: Picture::new(&["C1", "S"], 320.0, &[PlateRows::of_clients("C"), PlateRows::of("S", &["keys"])]),
     tools: &[PAY, Tool::DROP, CRASH_SERVICE],
     best_moves: 4,
     system: (
@@ -136,7 +137,7 @@ pub static CHARGED_TWICE: Challenge = Challenge {
             event: Some(KNOWN_KEY),
             settles_in: Micros::from_s(3),
             class: Class::Holds {
-                known_as: Some(("This is an idempotency key", "这就是幂等键")),
+                held: Held::KnownAs(("This is an idempotency key", "这就是幂等键")),
                 system: KEY_IN_MEMORY.system,
                 price: (
                     "The service has to store every key, here for a day. A copy that comes later counts as a new payment.",

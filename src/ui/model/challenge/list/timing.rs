@@ -6,7 +6,7 @@ use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::terms::Term;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 
 const FETCH: Line = Line::step("C", ("fetch one", "拉取记录"), "fetch");
 const COMMIT: Line = Line::step("C", ("commit it", "提交"), "commit");
@@ -79,7 +79,10 @@ pub static SKIP: Challenge = Challenge {
         event: Some(Pattern::note_with("applied", r#""number":1,"#)),
         settles_in: Micros::from_s(1),
         class: Class::Holds {
-            known_as: None,
+            held: Held::Because((
+                "A record is reported as done only after the database has it, so none can be skipped.",
+                "数据库有了一条记录之后，它才被报告为已完成，所以哪条都不会被漏掉。",
+            )),
             system: (
                 "The consumer C1 fetches the records m1 and m2 from B1, and applies them to the database. Afterwards it commits each, which tells K “done up to here”. If C1 falls silent, C2 goes on from there.",
                 "消费者 C1 从 B1 拉取记录 m1 和 m2，再应用到数据库。写完之后它才提交，也就是告诉 K“到这里已完成”。如果 C1 沉默了，C2 就从那里接着做。",

@@ -5,7 +5,7 @@ use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::program::Line;
 use crate::ui::model::challenge::tools::Tool;
-use crate::ui::model::challenge::{Challenge, Class, NearMiss, Pace, Patch, Round};
+use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 
 const MODULES: &str = "M1 M2 M3";
 const ASK_FOR_7: Tool = Tool::new(("Ask for 7²", "计算 7²"), "request C compute 7");
@@ -16,7 +16,8 @@ const CRASH: Tool = Tool::crash(("Crash a module", "让模块崩溃"), MODULES).
 
 const FORGET: Line = Line::in_text(("for a new question, forget the old answers", "遇到新问题，就忘掉旧答案"));
 const AGREE: Line = Line::in_text(("when two answers agree, give that result", "有两个答案一致，就给出这个结果"));
-const GIVE_UP: Line = Line::in_text(("after 100 ms, give no result", "过了 100 ms，就不给结果"));
+const GIVE_UP: Line =
+    Line::in_text(("80 ms after the first answer, give no result", "第一个答案送到 80 ms 后，就不给结果"));
 
 const FIRST: Round = Round {
     task: "break-silence",
@@ -58,6 +59,15 @@ const FIRST: Round = Round {
 
 const LAST_ANSWER: Round = Round {
     task: "break-input",
+    picture: Picture::new(
+        &["C - V", MODULES],
+        112.0,
+        &[
+            PlateRows::of("M", &["answer"]),
+            PlateRows::of("V", &["output", "answers"]).with_cells_in_rows(3).with_width_px(144.0),
+            PlateRows::of_clients("C"),
+        ],
+    ),
     tools: &[ASK_FOR_7, Tool::new(("Ask for 12²", "计算 12²"), "request C compute 12"), CRASH],
     best_moves: 4,
     system: ("No module is wrong now. The voter does this:", "现在所有模块都算得对。表决器这样做："),
@@ -72,10 +82,10 @@ const LAST_ANSWER: Round = Round {
         ),
     ],
     near_miss: Some(NearMiss {
-        event: Pattern::note_with("voted", r#""value":144"#),
+        event: Pattern::note_with("used", r#"{"value":144},"right":true"#),
         why: (
-            "That result is right: the new answers replaced the old ones in time.",
-            "这个结果是对的：新答案及时替换了旧答案。",
+            "That result is right. To outvote a new answer, the voter must still keep old ones from both other modules.",
+            "这个结果是对的。要压过一个新答案，表决器必须还保留着另外两个模块的旧答案。",
         ),
     }),
     flaw: (
@@ -95,7 +105,10 @@ pub static BREAK_SILENCE: Challenge = Challenge {
     program: &[
         FORGET,
         AGREE,
-        Line::in_text(("after 100 ms, take the majority of those that came", "过了 100 ms，就在收到的答案中取多数")),
+        Line::in_text((
+            "80 ms after the first answer, take the majority of those that came",
+            "第一个答案送到 80 ms 后，就在收到的答案中取多数",
+        )),
     ],
     terms: &[],
     first: FIRST,
@@ -111,7 +124,7 @@ pub static BREAK_SILENCE: Challenge = Challenge {
             event: Some(Pattern::note("no-majority")),
             settles_in: Micros::from_s(1),
             class: Class::Holds {
-                known_as: Some(("This is triple modular redundancy", "这就是三模冗余")),
+                held: Held::KnownAs(("This is triple modular redundancy", "这就是三模冗余")),
                 system: FIRST.system,
                 price: (
                     "With two modules silent, the client gets no result, even if the third is right.",
@@ -139,6 +152,10 @@ pub static BREAK_SILENCE: Challenge = Challenge {
                     "保留每个模块的答案，直到它发来新的",
                 )),
                 AGREE,
+                Line::in_text((
+                    "after giving a result, keep no answer that still comes",
+                    "给出结果之后才送到的答案，一律不保留",
+                )),
                 GIVE_UP,
             ],
             event: Some(Pattern::note("no-majority")),

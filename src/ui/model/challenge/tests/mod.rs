@@ -1,6 +1,8 @@
 //! Plays every challenge as the page does.
 
 mod figures;
+mod hints;
+mod lines;
 mod patches;
 mod random;
 mod shortest;
@@ -367,6 +369,25 @@ fn addresses_lead_to_the_list_a_challenge_or_a_message() {
     ] {
         assert_eq!(asked(hash), expected, "{hash}");
     }
+}
+
+#[test]
+fn a_win_on_the_home_page_leads_to_the_ending_of_the_first_challenge_until_that_is_opened() {
+    let first = named("charged-twice").challenge;
+    // As the home page stores it.
+    let progress = Progress("repair-due retry/charged-twice=2".to_owned());
+    assert!(list::unsolved(&progress) == Some(first));
+    let attempt = Beginning::of(first, &Links::default(), &progress, opening(first)).attempt;
+    assert_eq!((attempt.is_solved(), attempt.move_count()), (true, 2));
+    let opened = Progress("retry/charged-twice=2".to_owned());
+    assert_eq!(list::unsolved(&opened).map(list::number), Some(2));
+    assert!(!Beginning::of(first, &Links::default(), &opened, opening(first)).attempt.can_undo());
+}
+
+#[test]
+fn a_challenge_is_solved_by_a_win_of_its_second_round_alone() {
+    let progress = Progress::default().with("retry/charged-twice+key-in-memory", 4);
+    assert_eq!(list::unsolved(&progress).map(list::number), Some(2));
 }
 
 #[test]

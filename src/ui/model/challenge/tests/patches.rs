@@ -6,7 +6,7 @@ use crate::i18n::Lang;
 use crate::ui::model::challenge::attempt::Attempt;
 use crate::ui::model::challenge::program::{Change, diff};
 use crate::ui::model::challenge::replay::Attack;
-use crate::ui::model::challenge::{Class, Patch, System};
+use crate::ui::model::challenge::{Class, Held, Patch, System};
 use xxhash_rust::xxh64::xxh64;
 
 /// How many variations of a round's best solution are searched.
@@ -22,8 +22,9 @@ fn the_first_rounds_best_solution_breaks_the_useless_patches_and_is_seen_stopped
             let place = format!("{}, {}: {sentences}", challenge.id(), patch.name.0);
             assert_eq!(replay.broken_by.is_some(), matches!(patch.class, Class::Useless { .. }), "{place}");
             assert!(!replay.lacks_moves && sentences.is_empty() == replay.broken_by.is_some(), "{place}");
-            if let (Class::Holds { system, .. }, false) = (&patch.class, challenge.offers_choice()) {
-                assert_eq!(sentences.contains(system.0), patch.event.is_none(), "{place}");
+            if let Class::Holds { held, .. } = patch.class {
+                let has_reason = matches!(held, Held::Because(why) if sentences.starts_with(why.0));
+                assert_eq!(has_reason, !challenge.offers_choice(), "{place}");
             }
             assert!(!challenge.offers_choice() || !diff(challenge, patch).is_empty(), "{place}");
         }
@@ -43,7 +44,7 @@ fn a_useless_patch_falls_to_its_stored_attack_where_the_learners_moves_miss() {
 #[test]
 fn a_fix_that_changes_nothing_is_found_broken() {
     for challenge in list::all().filter(|it| it.fix().is_some()) {
-        let class = Class::Holds { known_as: None, system: ("", ""), price: ("", "") };
+        let class = Class::Holds { held: Held::Because(("", "")), system: ("", ""), price: ("", "") };
         let unfixed = Box::leak(Box::new(Patch { settings: "", class, ..*challenge.fix().unwrap() }));
         let replay = replay(&solved(challenge.unpatched()), unfixed);
         assert!(replay.broken_by == Some(Attack::Own) && replay.sentences(Lang::En).is_empty(), "{}", challenge.id());
