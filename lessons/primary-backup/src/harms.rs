@@ -17,16 +17,27 @@ struct Answer {
     index: Index,
     /// The client, and its number for the write.
     write: (NodeId, u64),
+    /// Whether the write was applied before. `index` is then only the latest place that is committed.
+    is_duplicate: bool,
 }
 
 /// Each server's first answer to each write.
 fn answers(played: &Played<Store>) -> Vec<Answer> {
     let mut answers: Vec<Answer> = Vec::new();
-    for (_, server, note) in played.notes() {
+    let mut duplicate_step = None;
+    for (record, server, note) in played.notes() {
+        if let Server(Note::Duplicate { .. }) = note {
+            duplicate_step = Some(record.step);
+        }
         if let Server(Note::Answered { client, sequence, index }) = *note
             && answers.iter().all(|earlier| (earlier.server, earlier.write) != (server, (client, sequence)))
         {
-            answers.push(Answer { server, index, write: (client, sequence) });
+            answers.push(Answer {
+                server,
+                index,
+                write: (client, sequence),
+                is_duplicate: duplicate_step == Some(record.step),
+            });
         }
     }
     answers
@@ -59,7 +70,7 @@ fn two_primaries(played: &Played<Store>, lang: Lang) -> Harm {
     let differ = |one: &Answer, other: &Answer| match (record(one), record(other)) {
         (Some(own), Some(others)) => own != others,
         // A server that has stepped down may have deleted its record since.
-        _ => one.write != other.write,
+        _ => one.write != other.write && !one.is_duplicate && !other.is_duplicate,
     };
     let rivals = answers.iter().find_map(|one| {
         let other = answers.iter().find(|other| other.index == one.index && differ(one, other))?;
