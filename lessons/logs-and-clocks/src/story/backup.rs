@@ -129,8 +129,8 @@ const TOO_LITTLE: usize = 2;
 fn options(_: &World<Clocks>) -> Vec<Text> {
     vec![
         Text::new("as much as there is", "与实际一样多"),
-        Text::new("too much", "太多"),
-        Text::new("too little", "太少"),
+        Text::new("more than there is", "比实际多"),
+        Text::new("less than there is", "比实际少"),
     ]
 }
 

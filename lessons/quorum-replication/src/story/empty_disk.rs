@@ -87,7 +87,7 @@ fn questions(_: &Params) -> Vec<Prediction<Quorums>> {
             .options(|_| {
                 vec![
                     Text::new("the value", "那个值"),
-                    Text::new("that there is no value", "“没有值”"),
+                    Text::new("that there is no value", "没有值"),
                     Text::new("no answer for now", "暂时没有答复"),
                 ]
             })

@@ -111,7 +111,7 @@ fn who_stops_first() -> Prediction<Retry> {
             vec![
                 Text::new("the attempts run out", "尝试次数先用完"),
                 Text::new("the retry budget is spent", "重试预算先用完"),
-                Text::new("the deadline is too near", "截止时间先到"),
+                Text::new("the deadline is too near", "离截止时间太近"),
                 Text::new("the breaker opens", "断路器先断开"),
             ]
         })

@@ -172,7 +172,7 @@ fn questions(_: &Params) -> Vec<Prediction<Healing>> {
             .options(|_| {
                 vec![
                     Text::new("at once", "立即"),
-                    Text::new("within 8 seconds", "8 秒之内"),
+                    Text::new("after a pause of up to 8 seconds", "先等待，至多 8 秒"),
                     Text::new("later", "更晚"),
                 ]
             })
