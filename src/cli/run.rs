@@ -109,14 +109,16 @@ fn play_file(path: &Path, entry: &Entry, session: &mut Session, until: Option<Mi
     script.end = None;
     // Acts are played one by one, so that an ignored request can be reported with its line.
     for timed in std::mem::take(&mut script.acts) {
-        let (line, is_request) = (timed.line, matches!(timed.act, Act::Input(Input::Request(..))));
+        let line = timed.line;
         script.acts = vec![timed];
         match play(session, &script) {
             Ok(()) => {}
             Err(error) if error.is_limit() => return Ok(false),
             Err(error) => return Err(script_error(error.words(lang()))),
         }
-        if let Some(why) = is_request.then(|| untaken::reason(session)).flatten() {
+        if let Act::Input(Input::Request(node, payload)) = &script.acts[0].act
+            && let Some(why) = untaken::reason(session, *node, payload)
+        {
             warn(&say!(
                 "{name}, line {line}: the request was not taken: {why}",
                 "{name}，第 {line} 行：请求没有被接受：{why}"

@@ -4,7 +4,7 @@
 use super::words::{lang, say};
 use crate::session::export::note_values;
 use crate::session::{RequestChoice, Session};
-use crate::sim::{Input, NodeId, Payload, RecordId};
+use crate::sim::{NodeId, Payload, RecordId};
 
 /// The names of the notes with which the lessons' nodes turn a request down.
 #[rustfmt::skip]
@@ -13,16 +13,15 @@ const REFUSALS: [&str; 13] = [
     "queue-full", "refused", "rejected", "too-many",
 ];
 
-/// Why the run's last act had no effect, if it was a refused or ignored request. Call this right after the act.
-pub(super) fn reason(session: &mut Session) -> Option<String> {
+/// Why a request had no effect, if its node refused or ignored it. Call this right after the request.
+pub(super) fn reason(session: &mut Session, node: NodeId, payload: &Payload) -> Option<String> {
     // The last two records, newest first.
     let rows = session.events(None, 2, None, &[], lang());
     let step = session.status().step.checked_sub(1)?;
-    let Input::Request(node, payload) = session.script().at_step(step)?.input.clone() else { return None };
     let is_refusal = |id: RecordId| note_values(session, id).is_some_and(|(name, _)| REFUSALS.contains(&&*name));
     match &rows[..] {
         [note, request] if request.step == step => is_refusal(note.id).then(|| note.words.clone()),
-        _ => is_ignored(session, node, &payload, step)
+        _ => is_ignored(session, node, payload, step)
             .then(|| say!("that node takes no such request", "该节点不接受这种请求")),
     }
 }

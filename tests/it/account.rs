@@ -335,3 +335,46 @@ fn a_request_with_an_old_number_is_told_after_a_wipe_and_not_after_a_restart() {
         }
     }
 }
+
+#[test]
+fn no_loss_after_the_end_of_a_request_is_charged_to_it() {
+    let mut run = open("raft", &[]);
+    act(&mut run, "crash S2; crash S3; loss S1-S4 70%; request C1 get x");
+    wait(&mut run, 10_000);
+    let end = run.history(1, Lang::En)[0].ended.expect("the read is answered").record;
+    let chapter = chapters(&run).pop().unwrap();
+    let charged = Vec::from_iter(chapter.lines.iter().filter(|line| line.sentence.starts_with("For C1's request")));
+    assert!(!charged.is_empty() && charged.iter().flat_map(|line| &line.records).all(|id| *id < end), "{charged:?}");
+}
+
+#[test]
+fn a_change_of_one_direction_is_not_told_as_one_of_the_link() {
+    let mut run = raft_with_leader();
+    for (acts, expected) in [
+        ("latency S3>S2 fixed 800ms", "You made messages take 800 ms on the link from S3 to S2"),
+        ("loss S1>S2 40%", "You set the link from S1 to S2 to lose 40 % of messages"),
+        ("loss S1-S4 40%", "You set the link between S1 and S4 to lose 40 % of messages"),
+        ("cut S1-S3; heal S3>S1", "You healed the link from S3 to S1"),
+    ] {
+        act(&mut run, acts);
+        assert_eq!(title(&run), expected);
+        wait(&mut run, 1);
+    }
+    assert_contains_in_order(&report_after(&mut run, 0).conclusion.unwrap(), &["from S3 to S2 takes about 800 ms"]);
+}
+
+#[test]
+fn a_rewind_among_queued_and_refused_requests_gives_the_account_of_that_moment() {
+    let (mut run, mut account) = (open("retry", &[]), Account::default());
+    act(&mut run, "loss all 30%; every 700ms: request C1 quote");
+    for amount in 0..60 {
+        act(&mut run, &format!("request C1 pay {}", 1 + amount % 7));
+        wait(&mut run, 50);
+    }
+    let steps = run.status().step;
+    for step in (0..steps).rev().step_by(11).chain((0..steps).step_by(7)) {
+        run.seek(step);
+        account.read(&run, 0, 0, Lang::En);
+        assert_eq!(account.chapters(&run), chapters(&run), "step {step}");
+    }
+}

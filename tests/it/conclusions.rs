@@ -104,7 +104,7 @@ fn consistent_hashing() {
         ("request C1 put k2 7", "is written", 2_000, "sent the write again. It was recognised, so k2 was written only once"),
         ("", "ping", 100, "pings in a row"),
         ("partition S3 | S1,S2,S4,S5,R1,C1", "", 6_000, "waits until S3 is back"),
-        ("heal all", "", 3_000, "It has joined again, and its keys have moved back. 6 of 6 stored keys can be read"),
+        ("heal all", "", 3_000, "keys on it. 6 of 6 stored keys can be read"),
     ]);
 }
 
@@ -149,4 +149,34 @@ fn a_promise_that_is_in_fact_broken_takes_the_place_of_the_main_one() {
     let shown = promise(&run, None, Lang::En).unwrap();
     let Some(Verdict::Unclaimed(_, why)) = shown.verdict else { panic!("{shown:?}") };
     assert_contains_in_order(why.get(Lang::En), &["in fact broken", "retreat"]);
+}
+
+#[test]
+fn raft_says_why_an_entry_on_all_servers_is_uncommitted_until_it_is_committed() {
+    let start = "0s latency all fixed 10ms; 1s request C1 put x 1 at S5; 1025ms crash S5; 1025ms crash C1";
+    for (rest, is_committed) in [
+        ("4s end", false),
+        ("1500ms restart C1; 4s end", false),
+        ("2s restart C1; 3s request C1 put y 1; 8s end", true),
+    ] {
+        let account = explain("raft", &format!("{start}; {rest}"));
+        assert_eq!(account.contains("commits the log up to"), is_committed, "{account}");
+        assert_eq!(account.contains("Entry 1 is from an earlier term"), !is_committed, "{account}");
+    }
+}
+
+#[test]
+fn a_node_that_returns_to_a_larger_ring_is_said_to_have_the_keys_that_it_has_fetched() {
+    let account = explain("consistent-hashing", "1s crash S3; 4s request R1 join S6; 8s restart S3; 14s end");
+    let (_, fetched) = account.split_once("S3 starts to fetch ").unwrap();
+    let share = format!("puts {} of the 24 keys on it", fetched.split(' ').next().unwrap());
+    assert_contains_in_order(&account, &["Now: S3 was taken out", &share]);
+}
+
+#[test]
+fn a_lossy_link_is_named_beside_the_node_that_a_client_waits_for() {
+    let faults = "100ms request C1 put k5 1; 1s pause S1; 1s loss S3-S5 70%";
+    let script = format!("{faults}; 1100ms request C1 put k5 2; 1200ms request C1 get k3; 2s end");
+    let expected = ["Now: ", "S1 is out of reach", "70 % of messages between S3 and S5"];
+    assert_contains_in_order(&explain("consistent-hashing", &script), &expected);
 }

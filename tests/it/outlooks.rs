@@ -304,3 +304,49 @@ fn every_promise_of_progress_is_kept_and_every_denial_holds() {
     }
     assert!(untrue.is_empty(), "{}", untrue.join("\n"));
 }
+
+/// Tries every set of the faults, each of which is given with the node that only it affects. Wherever the outlook
+/// blames a slow link and admits no other fault, the request must fail in a run that has only the faults that it names.
+/// Returns the number of those sets.
+fn check_named_obstacles(lesson: &str, request: &str, faults: &[(&str, &str)]) -> usize {
+    let with_faults = |chosen: &[(&str, &str)]| {
+        let mut run = free_play::open(lesson, &[]);
+        wait(&mut run, 1);
+        chosen.iter().for_each(|(fault, _)| act(&mut run, fault));
+        run
+    };
+    let mut checked = 0;
+    for set in 1..1_u32 << faults.len() {
+        let mut chosen = Vec::from_iter((0..faults.len()).filter(|nth| set >> nth & 1 == 1).map(|nth| faults[nth]));
+        let now = kit::session::outlook(&with_faults(&chosen), Lang::En).unwrap().sentence;
+        let Some((_, failure)) = now.split_once("In the next") else { continue };
+        if !failure.contains("takes about") || failure.contains("Other faults may play a part") {
+            continue;
+        }
+        chosen.retain(|(_, node)| failure.contains(node));
+        let mut run = with_faults(&chosen);
+        act(&mut run, request);
+        wait(&mut run, 10_000);
+        let outcome = run.history(1, Lang::En).remove(0).outcome;
+        let has_succeeded = matches!(outcome, Outcome::Answered(reply) if !reply.contains("no majority"));
+        assert!(!has_succeeded, "“{now}”, but the request succeeds in spite of {chosen:?}");
+        checked += 1;
+    }
+    checked
+}
+
+#[test]
+fn the_obstacles_that_are_named_suffice_unless_others_are_admitted() {
+    let paxos = [
+        ("latency P1-A1 fixed 400ms", "A1"),
+        ("latency P1-A2 fixed 400ms", "A2"),
+        ("latency P1-A3 fixed 400ms", "A3"),
+        ("pause A4", "A4"),
+        ("cut P1-A5", "A5"),
+    ];
+    // All three links, with or without the pause, or two of them with it.
+    assert_eq!(check_named_obstacles("paxos", "request P1 propose 1", &paxos), 5);
+    let voting = [("latency M1-V fixed 500ms", "M1"), ("latency M2-V fixed 900ms", "M2"), ("pause M3", "M3")];
+    // One of the links with the pause.
+    assert_eq!(check_named_obstacles("voting", "request C compute 7", &voting), 2);
+}

@@ -130,7 +130,8 @@ fn blocked_change(world: &World<Ch>, lang: Lang) -> Option<String> {
 
 /// Describes the node that the keeper has heard from again.
 fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
-    let keeper = &aftermath.world.slot(aftermath.world.protocol().keeper())?.disk;
+    let config = aftermath.world.protocol();
+    let keeper = &aftermath.world.slot(config.keeper())?.disk;
     let is_member = |id: &NodeId| keeper.view.contains(*id);
     let was_out =
         |id| aftermath.notes().any(|(_, note)| matches!(note, Note::Commits(ring) if !ring.nodes.contains(id)));
@@ -138,8 +139,10 @@ fn membership(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
     Some(match latest {
         Note::Returns(id) if is_member(id) && was_out(id) => say!(
             lang,
-            "S{id} was taken out for its silence. It has joined again, and its keys have moved back.",
-            "S{id} 曾因没有应答而被移出。它已重新加入，它的键也迁了回来。"
+            "S{id} was taken out for its silence. It has joined again, and the ring now puts {0} of the {1} keys on it.",
+            "S{id} 曾因没有应答而被移出。它已重新加入，现在的环把 {1} 个键中的 {0} 个分配给它。",
+            config.key_ids().filter(|key| keeper.view.replicas(*key).contains(id)).count(),
+            config.keys
         ),
         _ => return None,
     })

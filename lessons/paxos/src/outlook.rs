@@ -65,7 +65,8 @@ pub fn outlook(world: &World<Paxos>, lang: Lang) -> Outlook {
         );
         return Outlook::new(Some(id), sentence)
             .resting_on(facts)
-            .promising_if(apart.len() < paxos.client_ids().count());
+            .promising_if(apart.len() < paxos.client_ids().count())
+            .naming(apart);
     }
     let need = promises.max(votes);
     let with_quorum: Vec<NodeId> = paxos.proposers().filter(|id| reach(*id) >= need).collect();

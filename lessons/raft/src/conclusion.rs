@@ -7,7 +7,7 @@
 //! request is identified by its client and its sequence number.
 
 use crate::RaftLesson;
-use crate::outlook::{Reach, best_candidate, best_connected, outlook};
+use crate::outlook::{Reach, best_candidate, best_connected, old_entry, outlook};
 use crate::protocol::{Message, Note, Raft, Reply, Variant};
 use crate::story::leads;
 use engine::i18n::{Lang, say};
@@ -41,7 +41,9 @@ pub fn conclusion(aftermath: &Aftermath<Raft>, lang: Lang) -> Conclusion {
     let Some(won) = victory(aftermath, leader).filter(|won| *won >= aftermath.records[0].id) else {
         return outlook(world, lang).sentence.into();
     };
-    Conclusion::new(explain_election(aftermath, leader, Reach { reached, all }, lang), &[won])
+    let mut sentence = explain_election(aftermath, leader, Reach { reached, all }, lang).trim_end().to_owned();
+    sentence.extend(old_entry(world, leader, lang));
+    Conclusion::new(sentence, &[won])
 }
 
 /// What stood in the way in a trial in which no write succeeded.

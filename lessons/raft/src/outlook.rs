@@ -1,7 +1,7 @@
 //! What the cluster can still do, given who runs and who reaches whom.
 
 use crate::RaftLesson;
-use crate::protocol::Raft;
+use crate::protocol::{Raft, Variant};
 use crate::setup::LEADER_ROLE;
 use crate::story::leads;
 use engine::i18n::{Lang, say};
@@ -72,6 +72,7 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
     }
     // The server that could commit, now or after an election.
     let mut able = leader.filter(|(_, reach)| reach.is_majority());
+    sentence.extend(able.and_then(|(id, _)| old_entry(world, id, lang)));
     if able.is_none() {
         able = best_candidate(world);
         facts.clone_from(&sentence);
@@ -94,6 +95,19 @@ pub fn outlook(world: &World<Raft>, lang: Lang) -> Outlook {
     let is_promised = able.is_some_and(|(id, _)| has_client(id) || !leads(world, id));
     let outlook = Outlook::new(leader.map(|(id, _)| id), sentence).resting_on(facts);
     outlook.promising_if(is_promised).denying_if(able.is_none())
+}
+
+/// A further sentence, if the leader's log ends in an entry that counting its copies cannot commit (section 5.4.2).
+pub fn old_entry(world: &World<Raft>, leader: NodeId, lang: Lang) -> Option<String> {
+    let server = world.node(leader)?.server()?;
+    let log = &world.slot(leader)?.disk.log;
+    let index = log.last_index();
+    let is_old = log.last_term() < server.current_term && !world.protocol().variants.has(Variant::CommitByCounting);
+    (is_old && server.commit_index < index).then_some(say!(
+        lang,
+        " Entry {index} is from an earlier term, so S{leader} commits it only with an entry of its own term.",
+        "条目 {index} 来自更早的任期，所以 S{leader} 只能把它和本任期的条目一起提交。"
+    ))
 }
 
 /// The best connected server that may stand for election, if it reaches a majority.

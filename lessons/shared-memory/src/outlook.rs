@@ -58,6 +58,7 @@ pub fn outlook(world: &World<Abd>, lang: Lang) -> Outlook {
             abd.servers
         ),
     )
+    .naming(awake_clients().filter(|id| least < needed && servers_reached(*id) == least))
     .promising_if(working_clients > 0)
     .denying_if(working_clients == 0)
 }

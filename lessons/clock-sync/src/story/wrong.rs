@@ -164,7 +164,8 @@ fn playground() -> Playground<ClockSync> {
 
 fn outcome(played: &Played<ClockSync>, lang: Lang) -> Outcome {
     match interval(played.world, S1) {
-        Some(_) => Outcome::new(!is_outside(played.world, S1), error_and_bound(played.world, lang)),
+        Some(stated) => Outcome::new(!is_outside(played.world, S1), error_and_bound(played.world, lang))
+            .keyed((ms(error_us(played.world, S1)).signum(), bound_ms(stated) == 0)),
         None => Outcome::neutral(error_and_bound(played.world, lang)),
     }
 }

@@ -182,7 +182,7 @@ fn describe_served(world: &ShopWorld, lang: Lang) -> Option<String> {
 
 fn outcome(played: &Played<Shop>, lang: Lang) -> Outcome {
     match describe_served(played.world, lang) {
-        Some(text) => Outcome::new(state::served_percent(played.world) >= Some(TARGET_PERCENT), text),
+        Some(text) => Outcome::new(state::served_percent(played.world) >= Some(TARGET_PERCENT), text).keyed("share"),
         None => Outcome::neutral(say!(lang, "no users are there", "没有用户")),
     }
 }

@@ -160,11 +160,12 @@ fn latest_visits(played: &Played<Dns>, lang: Lang) -> Outcome {
     }
     let [by_a, by_b] = served_by_site;
     let count = by_a + by_b;
-    let words = match by_a == 0 && !is_awake(world, A) {
+    let is_only_b_left = by_a == 0 && !is_awake(world, A);
+    let words = match is_only_b_left {
         true => say!(lang, "{count} of {all} users reach B", "{all} 个用户中 {count} 个转到 B"),
         false => say!(lang, "{count} of {all} users get a page", "{all} 个用户中 {count} 个取得页面"),
     };
-    Outcome::new(count == all, words)
+    Outcome::new(count == all, words).keyed(is_only_b_left)
 }
 
 /// The first answer from a cache that names A: its record, its user, and the seconds left of its TTL, rounded up.

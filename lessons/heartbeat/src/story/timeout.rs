@@ -267,21 +267,22 @@ fn outcome(played: &Played<Heartbeat>, lang: Lang) -> Outcome {
             }
         }
     }
+    let is_suspected = |id| watched(played.world, monitor, id).is_some_and(|it| !it.trusted);
+    let is_unnoticed = delay.is_none() && last_crashed.is_some_and(|id| !is_suspected(id));
+    let key = (alarms.min(2), delay.is_some(), is_unnoticed);
     let alarms = match alarms {
         0 => say!(lang, "no false alarm", "没有误报"),
         1 => say!(lang, "a false alarm", "误报一次"),
         _ => say!(lang, "{alarms} false alarms", "误报 {alarms} 次"),
     };
-    let is_suspected = |id| watched(played.world, monitor, id).is_some_and(|it| !it.trusted);
-    Outcome::neutral(match (last_crashed, delay) {
-        (_, Some(delay)) => {
+    let words = match delay {
+        Some(delay) => {
             say!(lang, "{alarms}; crash noticed after {}", "{alarms}；{} 后发现崩溃", span(delay.0.cast_signed()))
         }
-        (Some(id), None) if !is_suspected(id) => {
-            say!(lang, "{alarms}; crash not noticed", "{alarms}；未发现崩溃")
-        }
-        _ => alarms,
-    })
+        None if is_unnoticed => say!(lang, "{alarms}; crash not noticed", "{alarms}；未发现崩溃"),
+        None => alarms,
+    };
+    Outcome::neutral(words).keyed(key)
 }
 
 fn explain(played: &Played<Heartbeat>, lang: Lang) -> Vec<Sentence> {

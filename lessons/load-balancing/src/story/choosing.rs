@@ -176,7 +176,7 @@ fn outcome(played: &Played<Balancing>, lang: Lang) -> Outcome {
     // An ejection takes some failures, and more requests may be on their way by then.
     let is_contained = failed < 2 * ERRORS_MAX;
     let is_under_a_fifth = failed * 5 < ended;
-    Outcome::new(is_contained && is_under_a_fifth, words)
+    Outcome::new(is_contained && is_under_a_fifth, words).keyed("counts")
 }
 
 fn explain(played: &Played<Balancing>, lang: Lang) -> Vec<Sentence> {

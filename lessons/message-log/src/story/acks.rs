@@ -148,6 +148,7 @@ fn outcome(played: &Played<MessageLog>, lang: Lang) -> Outcome {
         return Outcome::neutral(say!(lang, "nothing confirmed", "没有确认任何消息"));
     }
     Outcome::new(confirmed.iter().all(|number| is_kept(played.world, *number)), tally(played.world, &confirmed, lang))
+        .keyed("counts")
 }
 
 fn explain(played: &Played<MessageLog>, lang: Lang) -> Vec<Sentence> {

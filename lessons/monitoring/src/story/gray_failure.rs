@@ -208,11 +208,12 @@ fn outcome(played: &Played<Monitoring>, lang: Lang) -> Outcome {
             0 | 1 => say!(lang, "an alert wakes the operator", "告警叫醒了运维人员"),
             _ => say!(lang, "{failed} requests fail; the operator is woken", "{failed} 个请求失败，运维人员被叫醒"),
         };
-        Outcome::new(true, words)
+        Outcome::new(true, words).keyed(failed > 1)
     } else if has(|note| *note == Note::MonitorMissing) {
         Outcome::neutral(say!(lang, "the operator notices that reports stopped", "运维人员发现报告中断"))
     } else if failed > 1 {
         Outcome::new(false, say!(lang, "{failed} requests fail; nobody is woken", "{failed} 个请求失败，无人被叫醒"))
+            .keyed("failures")
     } else {
         Outcome::neutral(say!(lang, "nobody is woken", "无人被叫醒"))
     }

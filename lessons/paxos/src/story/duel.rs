@@ -209,7 +209,8 @@ fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
             _ => Outcome::new(
                 false,
                 say!(lang, "{failed} ballots fail, nothing is chosen", "提案失败 {failed} 次，仍未选定"),
-            ),
+            )
+            .keyed("failed ballots"),
         };
     };
     // A lost disk can undo a choice.

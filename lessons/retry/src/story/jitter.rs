@@ -223,7 +223,7 @@ fn outcome(played: &Played<Retry>, lang: Lang) -> Outcome {
     }
     let good = ended - failed;
     let words = say!(lang, "{good} succeeded, {failed} failed", "{good} 个成功，{failed} 个失败");
-    Outcome::new(failed == 0, words)
+    Outcome::new(failed == 0, words).keyed("counts")
 }
 
 fn explain(played: &Played<Retry>, lang: Lang) -> Vec<Sentence> {

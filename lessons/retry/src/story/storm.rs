@@ -191,7 +191,7 @@ fn outcome(played: &Played<Retry>, lang: Lang) -> Outcome {
         _ => say!(lang, "answers in time: {good} a second", "每秒按时答复 {good} 个"),
     };
     let percent = percent_of_load(played.world.protocol(), good.into());
-    Outcome::new(percent >= HEALTHY_PERCENT, words)
+    Outcome::new(percent >= HEALTHY_PERCENT, words).keyed(good == 0)
 }
 
 fn explain(played: &Played<Retry>, lang: Lang) -> Vec<Sentence> {

@@ -227,11 +227,12 @@ fn outcome(played: &Played<Healing>, lang: Lang) -> Outcome {
         say!(lang, "{killed} killed, {serving} of {all} in service", "终止 {killed} 个，{serving}/{all} 个在服务");
     // Killing a silent worker is no mistake, so a kill alone is not bad.
     let has_database_failed_check = sent(played).any(|(_, it)| matches!(it, Message::Health { live: false, .. }));
-    match (killed, serving == usize::from(all)) {
+    let outcome = match (killed, serving == usize::from(all)) {
         (0, true) => Outcome::new(true, words),
         (1.., _) if has_database_failed_check => Outcome::new(false, words),
         _ => Outcome::neutral(words),
-    }
+    };
+    outcome.keyed("counts")
 }
 
 fn explain(played: &Played<Healing>, lang: Lang) -> Vec<Sentence> {

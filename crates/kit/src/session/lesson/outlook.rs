@@ -13,6 +13,8 @@ pub struct Outlook {
     pub progress: Progress,
     /// What is said instead of the sentence if the trial does not bear it out.
     pub(crate) facts: String,
+    /// The nodes whose trouble it tells. The trial does not add that a client among them is not served.
+    pub(crate) named: Vec<NodeId>,
 }
 
 /// What an outlook says about new requests, if no further fault or repair happens. It is shown only if a trial
@@ -30,7 +32,13 @@ pub enum Progress {
 impl Outlook {
     /// A sentence about this node, which neither promises progress nor denies it.
     pub fn new(node: Option<NodeId>, sentence: String) -> Self {
-        Self { node, sentence, progress: Progress::Unstated, facts: String::new() }
+        Self { node, sentence, progress: Progress::Unstated, facts: String::new(), named: Vec::from_iter(node) }
+    }
+
+    /// Declares further clients whose trouble the sentence tells, so that the trial does not repeat it.
+    pub fn naming(mut self, clients: impl IntoIterator<Item = NodeId>) -> Self {
+        self.named.extend(clients);
+        self
     }
 
     /// Gives what the sentence says of the present, without its promise or denial. That stays if the trial disagrees.

@@ -5,8 +5,10 @@
 
 use super::declarations::Offer;
 use crate::Setting;
+use core::hash::{BuildHasher, Hash};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Micros, NodeId, Protocol, Record, RecordId, What, World};
+use xxhash_rust::xxh64::{Xxh64Builder, xxh64};
 
 /// The seed of every playground. The page never draws it at random, and a run with it earns no homework.
 pub const PLAYGROUND_SEED: u64 = 1_000_000_000;
@@ -108,19 +110,30 @@ pub struct Outcome {
     pub words: String,
     /// `None` for a trade-off, and where there is nothing to judge.
     pub is_good: Option<bool>,
+    /// The hash of what was given to [`Self::keyed`].
+    key: Option<u64>,
 }
 
 impl Outcome {
     /// An outcome that is good, or bad.
     pub fn new(is_good: bool, words: String) -> Self {
-        let is_good = Some(is_good);
-        Self { words, is_good }
+        Self { words, is_good: Some(is_good), key: None }
     }
 
     /// An outcome that is neither.
     pub fn neutral(words: String) -> Self {
-        let is_good = None;
-        Self { words, is_good }
+        Self { words, is_good: None, key: None }
+    }
+
+    /// For words with a count or a measurement that never comes to rest. The outcome then counts as unchanged while
+    /// this key and `is_good` stay the same. Without a key, any change of the words is a change.
+    pub fn keyed(self, key: impl Hash) -> Self {
+        Self { key: Some(Xxh64Builder::new(0).hash_one(key)), ..self }
+    }
+
+    /// What has to stay the same for the outcome to be final.
+    pub(crate) fn verdict(&self) -> (u64, Option<bool>) {
+        (self.key.unwrap_or_else(|| xxh64(self.words.as_bytes(), 0)), self.is_good)
     }
 }
 
@@ -271,4 +284,14 @@ impl<P: Protocol> Playground<P> {
         }
         schedule
     }
+}
+
+#[test]
+fn an_outcome_changes_with_its_values_but_not_with_the_counts_beside_a_key() {
+    let outcome = |is_good, words: &str| Outcome::new(is_good, words.to_owned());
+    assert_ne!(outcome(true, "all decide 0").verdict(), outcome(true, "all decide 1").verdict());
+    let counted = |is_good, words, key| outcome(is_good, words).keyed(key).verdict();
+    assert_eq!(counted(false, "2 failed", 0), counted(false, "3 failed", 0));
+    assert_ne!(counted(false, "2 failed", 0), counted(false, "2 failed", 1));
+    assert_ne!(counted(false, "2 failed", 0), counted(true, "2 failed", 0));
 }

@@ -7,7 +7,7 @@
 //! their English text, so that both languages get the same lines.
 
 use super::act::{Gesture, acts, continues};
-use super::folding::{self, Event, Fold, Kind, Topic};
+use super::folding::{Event, Folds, Kind, Topic};
 use super::lines::Line;
 use super::observed::without_digits;
 use super::origins::Origins;
@@ -50,7 +50,7 @@ struct Draft {
     act: Vec<Entry>,
     /// The node that the act's first input affected.
     target: Option<NodeId>,
-    folds: Vec<Fold>,
+    folds: Folds,
     /// The chapter as last rendered. It is out of date if `has_changed`.
     rendered: Option<Rc<Chapter>>,
     has_changed: bool,
@@ -162,7 +162,7 @@ impl Account {
         self.drafts.retain(|draft| draft.act[0].step < step);
         if let Some(draft) = self.drafts.last_mut() {
             draft.act.retain(|entry| entry.step < step);
-            draft.folds.retain_mut(|fold| fold.truncate(step));
+            draft.folds.truncate(step);
             (draft.rendered, draft.has_changed) = (None, true);
         }
         self.origins.truncate(step);
@@ -236,7 +236,7 @@ impl Account {
             _ => self.drafts.push(Draft {
                 act: vec![entry],
                 target: record.node,
-                folds: Vec::new(),
+                folds: Folds::default(),
                 rendered: None,
                 has_changed: true,
             }),
@@ -271,7 +271,7 @@ impl Account {
         let (words, request) = (xxh64(words.as_bytes(), 0), self.origins.of(record.id));
         let event =
             Event { record: record.id, step: record.step, at: record.at, node, receiver, prompted_by, words, request };
-        folding::add(&mut draft.folds, topic, event, run.state.world.node_count() >= MANY_NODES);
+        draft.folds.add(topic, event, run.state.world.node_count() >= MANY_NODES);
         draft.has_changed = true;
     }
 }
@@ -307,11 +307,10 @@ impl Draft {
             Some(_) => act.author(own_from, narrator.lang),
             None => narrator.lang.pick("A schedule ", "定时操作"),
         };
-        let lines = self.folds.iter().enumerate().map(|(index, fold)| {
+        let lines = self.folds.all.iter().zip(self.folds.repeats()).enumerate().map(|(index, (fold, repeats))| {
             let cached = self.rendered.as_ref().and_then(|chapter| chapter.lines.get(index));
-            let goes_on = self.folds[index + 1..].iter().any(|later| fold.is_continued_by(later));
-            let cached = cached.filter(|line| (line.records.len(), line.goes_on) == (fold.events.len(), goes_on));
-            cached.cloned().unwrap_or_else(|| Rc::new(narrator.line(fold, &self.folds[..index], goes_on, own_from)))
+            let cached = cached.filter(|it| it.records.len() == fold.events.len() && it.goes_on == repeats.goes_on);
+            cached.cloned().unwrap_or_else(|| Rc::new(narrator.line(fold, repeats, own_from)))
         });
         Chapter {
             title: fix_spacing(&(author.to_owned() + &narrator.title(act, self.target))),

@@ -7,6 +7,9 @@
 //! for a node ("gives up 4 ballots") across any but a request.
 
 use engine::sim::{Micros, NodeId, RecordId};
+use litemap::LiteMap;
+use std::collections::BTreeSet;
+use xxhash_rust::xxh64::xxh64;
 
 /// The most lines that one topic gets between two turning points.
 const LINES_MAX: usize = 5;
@@ -97,14 +100,8 @@ impl Fold {
         }
     }
 
-    /// Whether a later line has more such notes of one of its nodes. A count in this line would then pass for their total.
-    pub(crate) fn is_continued_by(&self, later: &Self) -> bool {
-        let is_counted = self.events.len() > self.nodes.len() && matches!(self.topic.kind, Kind::Note { .. });
-        is_counted && later.topic == self.topic && later.nodes.iter().any(|id| self.nodes.contains(id))
-    }
-
     /// Forgets the events from this step on. Returns whether any is left.
-    pub fn truncate(&mut self, step: u32) -> bool {
+    fn truncate(&mut self, step: u32) -> bool {
         if self.last().step >= step {
             (self.nodes, self.receivers, self.is_uniform) = (Vec::new(), Vec::new(), true);
             for event in core::mem::take(&mut self.events).into_iter().take_while(|event| event.step < step) {
@@ -115,27 +112,75 @@ impl Fold {
     }
 }
 
-/// Adds an event to the lines of a chapter. A run with many nodes counts as being under load.
-pub(super) fn add(folds: &mut Vec<Fold>, topic: Topic, event: Event, has_many_nodes: bool) {
-    let index = match topic.kind {
-        Kind::OwnRequest | Kind::OwnEnd | Kind::Single | Kind::LostWrite | Kind::Violation(_) => None,
-        Kind::Loss | Kind::ReusedNumber => folds.iter().position(|fold| fold.topic == topic),
-        Kind::Request | Kind::End | Kind::Note { .. } => {
-            let turning_point = folds.iter().rposition(|fold| fold.is_turning_point).unwrap_or(0);
-            let exact = exact_match(&folds[turning_point..], &topic, event).map(|index| turning_point + index);
-            let counted = counting_line(folds, &topic, event);
-            counted.or(exact).or_else(|| overflow_line(folds, turning_point, &topic, event, has_many_nodes))
+/// Whether other lines have more of a line's notes. A count in the line would then pass for their total.
+#[derive(Copy, Clone, Default)]
+pub(super) struct Repeats {
+    /// An earlier line begins with the same words at the same node.
+    pub has_earlier: bool,
+    /// The line counts repeats, and a later one has more such notes of one of its nodes.
+    pub goes_on: bool,
+}
+
+/// The lines of a chapter. They grow with the learner's requests, so adding an event must not search them all.
+#[derive(Default)]
+pub(super) struct Folds {
+    pub all: Vec<Fold>,
+    /// The index of each line of losses, by its request and the name of its topic.
+    losses: LiteMap<(Option<u32>, String), usize>,
+    automatic_requests: usize,
+}
+
+impl Folds {
+    /// Adds an event. A run with many nodes counts as being under load.
+    pub fn add(&mut self, topic: Topic, event: Event, has_many_nodes: bool) {
+        let index = match topic.kind {
+            Kind::OwnRequest | Kind::OwnEnd | Kind::Single | Kind::LostWrite | Kind::Violation(_) => None,
+            Kind::Loss => Some(*self.losses.entry((event.request, topic.name.clone())).or_insert(self.all.len())),
+            Kind::ReusedNumber => self.all.iter().position(|fold| fold.topic == topic),
+            Kind::Request | Kind::End | Kind::Note { .. } => {
+                let turning_point = self.all.iter().rposition(|fold| fold.is_turning_point).unwrap_or(0);
+                let exact = exact_match(&self.all[turning_point..], &topic, event).map(|index| turning_point + index);
+                let counted = counting_line(&self.all, &topic, event);
+                counted.or(exact).or_else(|| overflow_line(self, turning_point, &topic, event, has_many_nodes))
+            }
+        };
+        self.automatic_requests += usize::from(topic.kind == Kind::Request);
+        let index = index.unwrap_or(self.all.len());
+        if index == self.all.len() {
+            let mut since_request = self.all.iter().rev().take_while(|fold| fold.topic.kind != Kind::OwnRequest);
+            let is_turning_point =
+                topic.kind == Kind::OwnRequest || topic.is_major && since_request.all(|fold| fold.topic != topic);
+            let (events, nodes, receivers) = Default::default();
+            self.all.push(Fold { topic, events, nodes, receivers, is_uniform: true, is_turning_point });
         }
-    };
-    let index = index.unwrap_or(folds.len());
-    if index == folds.len() {
-        let mut since_request = folds.iter().rev().take_while(|fold| fold.topic.kind != Kind::OwnRequest);
-        let is_turning_point =
-            topic.kind == Kind::OwnRequest || topic.is_major && since_request.all(|fold| fold.topic != topic);
-        let (events, nodes, receivers) = Default::default();
-        folds.push(Fold { topic, events, nodes, receivers, is_uniform: true, is_turning_point });
+        self.all[index].push(event);
     }
-    folds[index].push(event);
+
+    /// Forgets the events from this step on.
+    pub fn truncate(&mut self, step: u32) {
+        self.all.retain_mut(|fold| fold.truncate(step));
+        self.losses.retain(|_, index| *index < self.all.len());
+        let requests = self.all.iter().filter(|fold| fold.topic.kind == Kind::Request);
+        self.automatic_requests = requests.map(|fold| fold.events.len()).sum();
+    }
+
+    pub fn repeats(&self) -> Vec<Repeats> {
+        let mut repeats = vec![Repeats::default(); self.all.len()];
+        let notes = self.all.iter().enumerate().filter(|(_, fold)| matches!(fold.topic.kind, Kind::Note { .. }));
+        let mut earlier = BTreeSet::new();
+        for (index, fold) in notes.clone() {
+            repeats[index].has_earlier = !earlier.insert((fold.events[0].node, fold.events[0].words));
+        }
+        let mut later = BTreeSet::new();
+        for (index, fold) in notes.rev() {
+            let topic = xxh64(fold.topic.name.as_bytes(), fold.topic.is_major.into());
+            for id in &fold.nodes {
+                let has_later = !later.insert((Some(*id), topic));
+                repeats[index].goes_on |= has_later && fold.events.len() > fold.nodes.len();
+            }
+        }
+        repeats
+    }
 }
 
 /// The line since the learner's last request that counts such notes of the event's node.
@@ -147,15 +192,14 @@ fn counting_line(folds: &[Fold], topic: &Topic, event: Event) -> Option<usize> {
 
 /// The topic's last line, if the topic has used up its lines since the line `turning_point`.
 fn overflow_line(
-    folds: &[Fold],
+    Folds { all: folds, automatic_requests, .. }: &Folds,
     turning_point: usize,
     topic: &Topic,
     event: Event,
     has_many_nodes: bool,
 ) -> Option<usize> {
-    let requests = folds.iter().filter(|fold| fold.topic.kind == Kind::Request).map(|fold| fold.events.len());
     let is_under_load =
-        has_many_nodes || requests.sum::<usize>() >= LOAD_REQUESTS || folds.len() - turning_point >= LOAD_LINES;
+        has_many_nodes || *automatic_requests >= LOAD_REQUESTS || folds.len() - turning_point >= LOAD_LINES;
     let same_topic = Vec::from_iter((turning_point..folds.len()).filter(|index| folds[*index].topic == *topic));
     let last = *same_topic.last()?;
     // A major event at a new node, such as another leader's election, keeps the usual limit even under load.

@@ -1,7 +1,7 @@
 //! Writes the sentence for each line of an account. A line covers a `Fold`: one event, or several similar ones.
 
 use super::act::Gesture;
-use super::folding::{Event, Fold, Kind};
+use super::folding::{Event, Fold, Kind, Repeats};
 use super::observed::{invocation, without_digits};
 use super::sentences::{Narrator, fix_spacing};
 use crate::session::world::trace::AnyEvent;
@@ -37,7 +37,7 @@ pub struct Line {
     /// The step of the latest such request that one of its events belongs to.
     pub(super) request: Option<u32>,
     pub(super) role: Role,
-    /// See `Fold::is_continued_by`.
+    /// See `Repeats::goes_on`.
     pub(super) goes_on: bool,
     /// Its events, in order.
     pub records: Vec<RecordId>,
@@ -56,15 +56,13 @@ impl Line {
 }
 
 impl Narrator<'_> {
-    /// The line for a fold, which follows the `earlier` ones, and `goes_on` in a later one. Acts from the step `own_from` on are attributed to "You".
-    pub(super) fn line(self, fold: &Fold, earlier: &[Fold], goes_on: bool, own_from: u32) -> Line {
+    /// The line for a fold. Acts from the step `own_from` on are attributed to "You".
+    pub(super) fn line(self, fold: &Fold, repeats: Repeats, own_from: u32) -> Line {
         let last = fold.last();
         // Fall back to the text of the events table, as when the start of a request is too far back to be found.
         let as_event = || self.run.why(last.record, self.lang).pop().map(|row| row.words);
         Line {
-            sentence: fix_spacing(
-                &self.sentence(fold, earlier, goes_on, own_from).or_else(as_event).unwrap_or_default(),
-            ),
+            sentence: fix_spacing(&self.sentence(fold, repeats, own_from).or_else(as_event).unwrap_or_default()),
             is_major: fold.topic.is_major,
             is_essential: matches!(fold.topic.kind, Kind::Violation(_) | Kind::LostWrite | Kind::ReusedNumber),
             is_own_request: fold.topic.kind == Kind::OwnRequest,
@@ -76,7 +74,7 @@ impl Narrator<'_> {
                 Kind::Note { .. } if REFUSALS.iter().any(|name| fold.topic.name.contains(name)) => Role::Refusal,
                 _ => Role::Other,
             },
-            goes_on,
+            goes_on: repeats.goes_on,
             records: fold.events.iter().map(|event| event.record).collect(),
             at: fold.events[0].at,
             step: if fold.topic.kind == Kind::Loss { fold.events[0].step } else { last.step },
@@ -84,7 +82,7 @@ impl Narrator<'_> {
         }
     }
 
-    fn sentence(self, fold: &Fold, earlier: &[Fold], goes_on: bool, own_from: u32) -> Option<String> {
+    fn sentence(self, fold: &Fold, repeats: Repeats, own_from: u32) -> Option<String> {
         let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
         // A line stands at its first event, so that one is the example of a request or a loss.
         let (who, first) = (self.list(&fold.nodes), fold.events[0]);
@@ -136,10 +134,10 @@ impl Narrator<'_> {
                 say!(lang, "{} That request was an earlier one.", "{}这是更早的一个请求。", self.event(last.record)?)
             }
             Kind::Loss if count > 1 => self.losses(fold)?,
-            Kind::Note { .. } if goes_on => {
+            Kind::Note { .. } if repeats.goes_on => {
                 say!(lang, "{} More such events follow.", "{}此后还有同类事件。", self.event(first.record)?)
             }
-            Kind::Note { .. } if count > 1 => self.notes(fold, earlier)?,
+            Kind::Note { .. } if count > 1 => self.notes(fold, repeats)?,
             _ => self.event(last.record)?,
         })
     }
@@ -228,20 +226,17 @@ impl Narrator<'_> {
         Some(say!(lang, "{client}'s request loses {list}.", "{client} 的请求丢失了{list}。"))
     }
 
-    fn notes(self, fold: &Fold, earlier: &[Fold]) -> Option<String> {
+    fn notes(self, fold: &Fold, repeats: Repeats) -> Option<String> {
         let (lang, last, count) = (self.lang, fold.last(), fold.events.len());
         let row = self.run.state.world.note_row(self.run.trace(), last.record, lang)?;
         let (words, name, all) = (row.words, self.full_name(last.node?), self.list(&fold.nodes));
         let has_common_predicate = fold.is_uniform && self.run.has_rows();
-        // An earlier line of the same event may be folded away, and then the count would pass for the total.
-        let is_same = |event: &Event| (event.node, event.words) == (last.node, last.words);
-        let is_continued = || earlier.iter().any(|other| other.topic == fold.topic && is_same(&other.events[0]));
         Some(match (fold.nodes.len(), row.repeated) {
             (1, Some(words)) if count == 2 && words.contains("# times") => {
                 format!("{name} {}.", words.replace("# times", "twice"))
             }
             (1, Some(words)) => say!(lang, "{name} {}.", "{name} {}。", words.replace('#', &count.to_string())),
-            (1, None) if has_common_predicate && is_continued() => {
+            (1, None) if has_common_predicate && repeats.has_earlier => {
                 say!(lang, "{name} {words} ({count} more times).", "{name} {words}（又有 {count} 次）。")
             }
             (1, None) if has_common_predicate => {

@@ -1,7 +1,6 @@
 //! The closing sentences of the explanation: the lesson's conclusion, and the state of the latest client request.
 
 use super::act::Gesture;
-use super::poor_links::Mention;
 use super::sentences::{Narrator, fix_spacing};
 use super::tried_outlook::Trials;
 use crate::session::api::history::{Operation, Outcome};
@@ -41,10 +40,8 @@ pub(super) fn conclusion(run: &Session, fault: Gesture, trials: &Trials, lang: L
         None if is_denied => words,
         // What keeps clients waiting matters more than how an earlier step came about.
         None if trials.has_obstacle() => return None,
-        None if trials.is_stuck() => trials.with_findings(run, words, lang),
-        None => {
-            words + &Narrator { run, lang }.slow_link(Mention::TooSlow).map_or_else(String::new, |it| format!(" {it}"))
-        }
+        None if trials.is_stuck() => trials.with_findings(run, words, &[], lang),
+        None => words + &trials.links(Narrator { run, lang }).map_or_else(String::new, |it| format!(" {it}")),
     };
     Some(Conclusion { sentence: fix_spacing(sentence.trim_end()), credited }).filter(|it| !it.sentence.is_empty())
 }

@@ -133,13 +133,7 @@ impl Narrator<'_> {
         let (lang, (pairs, is_both_ways)) = (self.lang, pairs(act));
         match (&pairs[..], is_both_ways) {
             ([(a, b)], true) => say!(lang, "cut {}", "切断了 {}", self.link(*a, *b)),
-            ([(a, b)], false) => say!(
-                lang,
-                "cut the link from {} to {}, one way",
-                "单向切断了 {} 到 {} 的链路",
-                self.name(*a),
-                self.name(*b)
-            ),
+            ([(a, b)], false) => say!(lang, "cut {}, one way", "单向切断了 {}", self.direction(*a, *b)),
             _ if pairs.len() <= PARTS_MAX && !(is_both_ways && two_sides(&pairs).is_some()) => {
                 let is_cut = |from, to| act.inputs().any(|input| *input == Input::Cut(from, to));
                 let link = |&(a, b): &(NodeId, NodeId)| {
@@ -161,6 +155,10 @@ impl Narrator<'_> {
         say!(self.lang, "the link between {} and {}", "{} 与 {} 之间的链路", self.name(a), self.name(b))
     }
 
+    fn direction(self, from: NodeId, to: NodeId) -> String {
+        say!(self.lang, "the link from {} to {}", "{} 到 {} 的链路", self.name(from), self.name(to))
+    }
+
     /// The parts of an act, each once, or `summary` if they are too many.
     fn parts(self, parts: Vec<String>, summary: &str) -> String {
         let mut seen = Vec::new();
@@ -169,7 +167,7 @@ impl Narrator<'_> {
     }
 
     fn repairs(self, act: Gesture) -> String {
-        let (lang, (pairs, _)) = (self.lang, pairs(act));
+        let (lang, (pairs, is_both_ways)) = (self.lang, pairs(act));
         let restarted = Vec::from_iter(act.inputs().filter_map(|input| match input {
             Input::Node(Target::Node(id), NodeFault::Restart) => Some(*id),
             _ => None,
@@ -181,7 +179,8 @@ impl Narrator<'_> {
             (Input::Node(Target::Node(id), fault), _) => self.node_fault(&self.name(*id), *fault),
             (Input::Node(_, fault), _) => self.node_fault(lang.pick("a node", "一个节点"), *fault),
             (Input::HealAll, _) => say!(lang, "healed the network", "恢复了网络"),
-            (_, [(a, b)]) => say!(lang, "healed {}", "恢复了 {}", self.link(*a, *b)),
+            (_, [(a, b)]) if is_both_ways => say!(lang, "healed {}", "恢复了 {}", self.link(*a, *b)),
+            (_, [(a, b)]) => say!(lang, "healed {}", "恢复了 {}", self.direction(*a, *b)),
             _ => say!(lang, "healed {} links", "恢复了 {} 条链路", pairs.len()),
         };
         self.parts(act.inputs().map(part).collect(), lang.pick("repaired several faults", "修复了几处故障"))
@@ -267,15 +266,17 @@ impl Narrator<'_> {
                 _ => {}
             }
         }
-        let parts = changes.into_iter().map(|(links, change)| self.link_change(links, change));
+        let parts = changes.into_iter().map(|(links, change)| self.link_change(links, change, act));
         self.parts(parts.collect(), self.lang.pick("changed several settings of links", "改变了链路的几项设置"))
     }
 
-    fn link_change(self, links: LinkTo, change: LinkChange) -> String {
+    fn link_change(self, links: LinkTo, change: LinkChange, act: Gesture) -> String {
         let lang = self.lang;
+        let is_changed = |from, to| act.inputs().any(|input| *input == Input::Link(LinkTo::OneWay(from, to), change));
         let link = match links {
             LinkTo::All => say!(lang, "every link", "所有链路"),
-            LinkTo::OneWay(a, b) => self.link(a, b),
+            LinkTo::OneWay(a, b) if is_changed(b, a) => self.link(a, b),
+            LinkTo::OneWay(a, b) => self.direction(a, b),
         };
         match change {
             LinkChange::Loss(ppm) => {

@@ -1,13 +1,14 @@
 //! Holds a lesson's outlook against a `Trial`. A promise or denial of progress that the trial does not bear out gives way
 //! to what was seen in it.
 
-use super::poor_links::Mention;
+use super::poor_links::{Mention, Worst};
 use super::sentences::{Narrator, fix_spacing};
 use super::trial::{Evidence, Served, Trial};
 use crate::session::lesson::outlook::{Outlook, Progress};
 use crate::session::run::session::Session;
 use crate::session::view::fault_labels::short;
 use engine::i18n::{Lang, say};
+use engine::sim::NodeId;
 
 /// Keeps a trial up to date with a run that moves, but gets no new act.
 #[derive(Default)]
@@ -63,10 +64,10 @@ impl Trials {
                     _ => None,
                 });
             let sentence = joined(core::mem::take(&mut outlook.facts), refutation, lang);
-            outlook = Outlook { progress: Progress::Unstated, sentence, ..outlook };
+            outlook = Outlook { progress: Progress::Unstated, sentence, named: Vec::new(), ..outlook };
         }
         if outlook.progress != Progress::Denied {
-            outlook.sentence = self.with_findings(run, outlook.sentence, lang);
+            outlook.sentence = self.with_findings(run, outlook.sentence, &outlook.named, lang);
         }
         outlook.sentence = fix_spacing(&outlook.sentence);
         Some(outlook).filter(|it| !it.sentence.is_empty())
@@ -75,10 +76,7 @@ impl Trials {
     fn bears_out(&self, run: &Session, progress: Progress) -> bool {
         let Some(evidence) = &self.evidence else { return self.is_absent || progress == Progress::Unstated };
         // An outlook allows for the clients that crashes and cuts leave unserved, but knows nothing of poor links.
-        let misses_a_client = || {
-            evidence.served(Served::Never).next().is_some()
-                && Narrator { run, lang: Lang::En }.poor_link(Mention::Any).is_some()
-        };
+        let misses_a_client = || evidence.served(Served::Never).count() > 0 && Worst::of(run, Mention::Any).is_some();
         match progress {
             Progress::Promised => evidence.best() == Some(Served::Steadily) && !misses_a_client(),
             Progress::Denied => evidence.best() <= Some(Served::Unknown),
@@ -96,21 +94,28 @@ impl Trials {
         self.is_stuck() && self.evidence.as_ref().is_some_and(|it| it.obstacle.is_some())
     }
 
-    /// Adds to some sentences which clients the trial found unserved, and what stood in their way.
-    pub(crate) fn with_findings(&self, run: &Session, sentences: String, lang: Lang) -> String {
+    /// Sentences on poor links. If the trial's requests have failed, they give the obstacles as a whole.
+    pub(super) fn links(&self, narrator: Narrator) -> Option<String> {
+        let has_failure = |it: &&Evidence| it.clients.iter().any(|(_, served)| *served < Served::Steadily);
+        match self.evidence.as_ref().filter(has_failure) {
+            Some(evidence) if evidence.obstacle.is_none() => narrator.obstacles(Mention::Any),
+            Some(_) => narrator.obstacles(Mention::Serious),
+            None => narrator.poor_links(),
+        }
+    }
+
+    /// Adds to some sentences which clients the trial found unserved, and what stood in their way. The sentences
+    /// already tell the trouble of the `named` ones.
+    pub(crate) fn with_findings(&self, run: &Session, sentences: String, named: &[NodeId], lang: Lang) -> String {
         let narrator = Narrator { run, lang };
         let Some(evidence) = &self.evidence else {
-            return joined(sentences, self.is_absent.then(|| narrator.poor_link(Mention::Serious)).flatten(), lang);
+            return joined(sentences, self.is_absent.then(|| narrator.poor_links()).flatten(), lang);
         };
         let obstacle = evidence.obstacle.as_ref().map(|it| it.get(lang).to_owned());
         let (span, noun, verb) = (short(evidence.span), evidence.noun.get(lang), evidence.verb.get(lang));
-        // The title of a chapter has a link's losses, so only a delay is repeated here, beside the timeout that it exceeds.
-        let is_unexplained = obstacle.is_none() && evidence.best() < Some(Served::Steadily);
-        let link = narrator.slow_link(if is_unexplained { Mention::Any } else { Mention::TooSlow });
-        // A client that the sentences name is one whose trouble they tell.
-        let names = |how| evidence.served(how).map(|id| narrator.name(id));
-        let sides = names(Served::Steadily).next().zip(names(Served::Never).find(|name| !sentences.contains(name)));
-        let seen = match (evidence.best(), sides) {
+        let served = evidence.served(Served::Steadily).next().map(|id| narrator.name(id));
+        let unserved = evidence.served(Served::Never).find(|id| !named.contains(id)).map(|id| narrator.name(id));
+        let seen = match (evidence.best(), served.zip(unserved)) {
             (Some(Served::Never), _) => {
                 let seen = match run.has_lossy_link() {
                     true => say!(
@@ -138,7 +143,7 @@ impl Trials {
             )),
             _ => None,
         };
-        joined(joined(sentences, seen, lang), link, lang)
+        joined(joined(sentences, seen, lang), self.links(narrator), lang)
     }
 }
 

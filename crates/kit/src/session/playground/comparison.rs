@@ -152,13 +152,14 @@ impl Comparison {
     ) -> Option<[Outcome; 2]> {
         let (snapshot, both) = (self.snapshot.as_ref()?, self.lessons_outcomes(setup, (side, run), lang)?);
         Some(Side::BOTH.map(|it| {
-            let (Outcome { words, is_good }, is_broken) = (both[it].clone(), snapshot.states[it].at.violations > 0);
-            if is_settled || is_broken && is_good == Some(false) {
-                Outcome { words, is_good }
+            let outcome = both[it].clone();
+            let is_broken = snapshot.states[it].at.violations > 0;
+            if is_settled || is_broken && outcome.is_good == Some(false) {
+                outcome
             } else if is_broken {
-                Outcome::new(false, say!(lang, "{words}; a guarantee is broken", "{words}；保证已被打破"))
+                Outcome::new(false, say!(lang, "{}; a guarantee is broken", "{}；保证已被打破", outcome.words))
             } else {
-                Outcome::neutral(words)
+                Outcome::neutral(outcome.words)
             }
         }))
     }

@@ -1,6 +1,6 @@
 //! Finds when a playground's outcomes settle, by playing copies of both sides on and reading them at regular times.
 //!
-//! A *verdict* is an outcome without its counts, which may go on growing. The outcomes are *settled* if both verdicts
+//! A *verdict* leaves out an outcome's counts (see `Outcome::keyed`). The outcomes are *settled* if both verdicts
 //! stay the same for a span (see `run::future`).
 
 use super::other_side::OtherSide;
@@ -33,7 +33,7 @@ pub enum OutcomesAhead {
 
 #[derive(PartialEq)]
 pub(super) struct Verdicts {
-    outcomes: [Outcome; 2],
+    outcomes: [(u64, Option<bool>); 2],
     /// After acts of the learner's own, what the clients have been told. The end of a request is part of the ending.
     answers: Vec<(Micros, Option<String>)>,
 }
@@ -43,20 +43,8 @@ impl Verdicts {
     pub fn new(setup: &Setup, sides: [(&Session, &State); 2], outcomes: &[Outcome; 2], has_own_acts: bool) -> Self {
         let told = Side::BOTH.into_iter().filter(|_| has_own_acts);
         let answers = told.flat_map(|side| answers(setup, side, sides[side], Lang::En)).collect();
-        Self { outcomes: without_counts(outcomes), answers }
+        Self { outcomes: outcomes.each_ref().map(Outcome::verdict), answers }
     }
-}
-
-/// A digit that follows a letter belongs to a name, and stays.
-fn without_counts(outcomes: &[Outcome; 2]) -> [Outcome; 2] {
-    outcomes.each_ref().map(|outcome| {
-        let (mut words, mut is_in_name) = (String::new(), false);
-        for letter in outcome.words.chars() {
-            is_in_name = letter.is_ascii_alphabetic() || is_in_name && letter.is_ascii_digit();
-            words.extend((is_in_name || !matches!(letter, '0'..='9' | '.' | ',')).then_some(letter));
-        }
-        Outcome { words, is_good: outcome.is_good }
-    })
 }
 
 pub(super) struct Settling {
