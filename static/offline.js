@@ -93,22 +93,25 @@ async function download(cache, file) {
   for (const mode of [HASH.test(file) ? 'default' : 'no-cache', 'reload']) {
     const response = await fetch(file, { cache: mode });
     if (!response.ok) throw new Error(`${file}: ${response.status}`);
-    // Some hosts redirect index.html to its folder, and browsers show no page that is marked as redirected.
-    if (await isWhole(file, response)) return cache.put(file, response.redirected ? copy(response) : response);
+    const bytes = await response.arrayBuffer();
+    // Some hosts redirect index.html to its folder. Browsers show no page that is marked as redirected, and a copy is not.
+    if (await isWhole(file, bytes)) return cache.put(file, copy(response, bytes));
   }
   throw new Error(`${file} is not the file of this version`);
 }
 
-/** A response without its own address, so that it takes that of the request. */
-function copy(response) {
-  return new Response(response.body, response);
+/**
+ * A response without its own address, so that it takes that of the request. Use it in place of `clone`: Chromium sometimes
+ * aborts a cloned response when it collects garbage, and the page then fails to load.
+ */
+function copy(response, body = response.body) {
+  return new Response(body, response);
 }
 
-/** Whether a response is this file: not a part of it, and not a page that the host sends for whatever it lacks. */
-async function isWhole(file, response, integrity) {
+/** Whether the bytes are this file: not a part of it, and not a page that the host sends for whatever it lacks. */
+async function isWhole(file, bytes, integrity) {
   const name = file.slice(ROOT.href.length).split(/[?#]/)[0];
   const check = integrity || CHECKS[name];
-  const bytes = await response.clone().arrayBuffer();
   if (String(check).startsWith('sha256-')) {
     return check === `sha256-${btoa(String.fromCharCode(...new Uint8Array(await crypto.subtle.digest('SHA-256', bytes))))}`;
   }
@@ -194,11 +197,11 @@ async function answer(request, url) {
   // A host that sends no Cache-Control would let the browser answer with the release before.
   const fresh = fetch(request, { cache: 'no-cache' }).then(async (response) => {
     // A host can stall in the middle of a file, too.
-    await response.clone().arrayBuffer();
+    const whole = response.ok ? copy(response, await response.arrayBuffer()) : response;
     const isStandIn = request.mode !== 'navigate' && /\.(css|js|svg|txt)$/.test(url.pathname) && /html/.test(response.headers.get('content-type'));
     if (response.status >= 500 || (response.ok && isStandIn)) return saved;
     stalledUntil = 0;
-    return response;
+    return whole;
   }).catch(() => saved);
   let timer;
   const late = new Promise((done) => {
@@ -213,7 +216,8 @@ async function answer(request, url) {
 /** A file with a hash in its name. A bad copy, which an earlier release may have kept, is thrown away. */
 async function unchanging(request) {
   const kept = await caches.match(request, BY_ADDRESS);
-  if (kept && (await isWhole(request.url, kept, request.integrity))) return kept;
+  const bytes = await kept?.arrayBuffer();
+  if (kept && (await isWhole(request.url, bytes, request.integrity))) return copy(kept, bytes);
   for (const name of kept ? await caches.keys() : []) await (await caches.open(name)).delete(request, BY_ADDRESS);
   return fetch(request).catch(() => fetch(request, { cache: 'reload' }));
 }

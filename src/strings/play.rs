@@ -52,6 +52,7 @@ tables! {
     not_promised: "Not guaranteed here:", "这次运行无法保证：";
     guess: "Guess, if you like: {0}", "愿意的话，猜一猜：{0}";
     undo: "Undo", "撤销";
+    repairs: "Repairs", "修复操作";
     repair_all: "Repair everything", "全部修复";
     to_story: "Back to the story", "回到讲解";
 

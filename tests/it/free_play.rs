@@ -312,6 +312,21 @@ fn every_lasting_fault_has_a_repair_after_which_it_has_none() {
 }
 
 #[test]
+fn a_moving_message_does_not_cover_the_label_of_its_link() {
+    for size in [LAPTOP, Point { x: 390.0, y: 330.0 }] {
+        let mut run = open("retry", &[]);
+        act(&mut run, "latency C1-S fixed 200ms; request C1 pay 5");
+        // The page draws the board once, and then only moves the messages.
+        let (board, start) = (board(&run, size, false), run.status().now);
+        assert!(board.words().any(|words| words == "takes 200 ms"));
+        assert!(board.sprites.iter().any(|sprite| sprite.look.has_words()));
+        for now in (1..20).map(|tick| start + Micros::from_ms(10 * tick)) {
+            assert!(!board.covered_words(now).contains(&"takes 200 ms"), "{size:?} at {now}");
+        }
+    }
+}
+
+#[test]
 fn interleaved_sides_move_apart_and_no_lost_message_passes_the_rift() {
     let mut run = raft_with_leader();
     let original_figures = board(&run, LAPTOP, false).figures;

@@ -7,6 +7,7 @@ use crate::strings::Strings;
 use crate::ui::browser::prose::{Prose, QuestionProse, prose_text};
 use crate::ui::model::command::Command;
 use crate::ui::widgets::icons::{Sign, icon};
+use crate::ui::widgets::option_count::option_count;
 use yew::prelude::*;
 
 /// The question, its options and, once answered, the actual outcome with an explanation.
@@ -51,6 +52,7 @@ fn card(lang: Lang, prediction: &PredictionView, prose: Prose, on: &Callback<Com
             <h2 id="predict-title">{ title }</h2>
             { prose_text(parts.question) }
             <ul class="predict__options">{ for options }</ul>
+            if prediction.answer.is_none() { { option_count(prediction.options.len(), lang) } }
             { outcome(lang, prediction, parts) }
             { button }
         </section>

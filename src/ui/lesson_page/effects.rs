@@ -96,7 +96,7 @@ impl BrowserEffects {
 
     fn plan_focus(&mut self, focus: Focus) {
         const FAULT_HAS_FOCUS: &str =
-            ".message :focus-visible, .remedy:focus-visible, [data-role=repair]:focus-visible";
+            ".message :focus-visible, .remedy:focus-visible, .repairs :focus-visible, [data-role=repair]:focus-visible";
         const SUGGESTION: &str = ".playground .btn--primary[data-role=suggestion], .playground [data-role=side]";
         match focus {
             Focus::ContinueButton => self.scroll_to = Some(".story__onward"),

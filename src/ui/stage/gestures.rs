@@ -8,7 +8,7 @@
 //! partition is being chosen, `props.meant` holds its two sides.
 
 use super::painter::sort_key;
-use super::{Pick, Stage, StageProps, keys, parts, px};
+use super::{NARROW_PX, Pick, Stage, StageProps, keys, parts, px};
 use crate::scene::Point;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::model::partition::side_of_stroke;
@@ -25,8 +25,6 @@ const LOOK_REACH_PX: f64 = 24.0;
 const LAG: f64 = 0.32;
 /// To measure the distance to a link, it is divided into this many segments.
 const LINK_SEGMENTS: u8 = 100;
-/// A narrower stage is a phone's.
-const NARROW_PX: f64 = 560.0;
 /// A pointer that moves further than this is dragging.
 const DRAG_PX: f64 = 20.0;
 /// With more links than this, their ends have no targets.
@@ -40,7 +38,8 @@ const BOX_PADDING: f64 = 3.0;
 const TICK_INSET: f64 = 4.0;
 const LEFT_BUTTON: i16 = 0;
 
-type BuildBoard = fn(&Staging, &Marks, &Layout, Showing) -> (Board, DrawnMarks);
+/// The last argument is [`Stage::is_narrow`].
+type BuildBoard = fn(&Staging, &Marks, &Layout, Showing, bool) -> (Board, DrawnMarks);
 
 /// The parts of the stage that come with the chunk `actions`.
 pub struct Gestures {
@@ -61,7 +60,10 @@ pub(in crate::ui) static RESTING_BOARD: BuildBoard = board;
 
 /// Builds the board. On a narrow, paused stage without a message list, a message may be drawn away from its link. So
 /// while messages can be caught, each label also names the recipient.
-fn board(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing) -> (Board, DrawnMarks) {
+fn board(staging: &Staging, marks: &Marks, layout: &Layout, showing: Showing, is_narrow: bool) -> (Board, DrawnMarks) {
+    // A narrow stage has no room for repair buttons, so they stand in a row below it.
+    let without_repairs = Marks { pins: marks.pins.clone(), remedies: Vec::new(), armed: marks.armed };
+    let marks = if is_narrow { &without_repairs } else { marks };
     let may_leave_links = !staging.has_list && showing.resting && layout.size.x < NARROW_PX;
     let addressed = (staging.is_catching && may_leave_links).then(|| {
         let mut addressed = staging.clone();

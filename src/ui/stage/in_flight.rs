@@ -27,8 +27,8 @@ pub struct Props {
     pub has_periodic: bool,
     /// Whether the list expands by itself when its rows do not fit, covering what is below it.
     pub unfolds: bool,
-    /// True in presenter mode, which shows one line in a larger font.
-    pub is_far: bool,
+    /// True in presenter mode, whose font is larger, and when the repairs take the room of a phone's second line.
+    pub has_one_line: bool,
     pub lang: Lang,
     pub on: Callback<Command>,
 }
@@ -46,7 +46,7 @@ pub fn InFlight(props: &Props) -> Html {
         let watch = element.cast().and_then(|it| Watch::new(it, Callback::from(move |size| set_size.set(size))));
         move || drop(watch)
     });
-    let lines = if props.is_far || !is_phone() { 1 } else { 2 };
+    let lines = if props.has_one_line || !is_phone() { 1 } else { 2 };
     // The element is `lines * LINE_EM` high, so its aspect ratio gives its width in em.
     let width_em = size.x / size.y.max(1.0) * f64::from(lines) * LINE_EM;
     let (fitting, is_truncated) = fit(&props.rows, width_em, lines);

@@ -49,6 +49,8 @@ const PRESENTER_SIZE: Point = Point { x: 900.0, y: 375.0 };
 const PRESENTER_PLAY_SIZE: Point = Point { x: 870.0, y: 362.0 };
 /// A narrower window is taken for a phone's.
 const PHONE_WIDTH_LIMIT: f64 = 600.0;
+/// A narrower stage is a phone's.
+const NARROW_PX: f64 = 560.0;
 /// The stage of a phone.
 const PHONE_SIZE: Point = Point { x: 390.0, y: 412.0 };
 /// The reference size in presenter mode beside a large chart or table of logs.
@@ -245,6 +247,7 @@ impl Component for Stage {
                 .then_some(["stage__svg--glide", "stage__svg--glide-again"][self.glide_count as usize % 2]),
             props.named.part.map(Part::class),
             self.layout.has_discs.then_some("stage__svg--discs"),
+            self.is_narrow().then_some("stage__svg--narrow"),
         );
         html! {
             <svg ref={self.svg.clone()} {class} role="group" aria-label={words::STAGE.get(lang)}
@@ -309,6 +312,12 @@ impl Stage {
         scale_to_fit(props.reference_size.unwrap_or(reference_size)).max(1.0).min(scale_to_fit(min_size))
     }
 
+    /// This uses the width on the screen. The drawing's own width depends on the height, which the row of repairs
+    /// changes, so the row could appear and disappear for ever.
+    fn is_narrow(&self) -> bool {
+        self.size.x < NARROW_PX
+    }
+
     fn draw(&mut self, props: &StageProps) {
         let (x, y) = (self.size.x / self.zoom(props), self.size.y / self.zoom(props));
         self.layout.update(&props.staging, Point { x, y });
@@ -324,7 +333,7 @@ impl Stage {
         };
         let (staging, marks) = (&*props.staging, props.marks.clone().unwrap_or_default());
         let (mut board, marks) = match GESTURES_SLOT.get().map(|it| &it.board).or(RESTING_BOARD_SLOT.get()) {
-            Some(build) => build(staging, &marks, &self.layout, showing),
+            Some(build) => build(staging, &marks, &self.layout, showing, self.is_narrow()),
             None => (Board::moving(staging, &self.layout, showing), DrawnMarks::default()),
         };
         self.hinted = node_for_hint(&board, staging).filter(|_| props.coach);

@@ -8,6 +8,7 @@ pub(super) mod hand_out;
 pub(super) mod icons;
 pub mod live_region;
 pub mod notices;
+pub(super) mod option_count;
 pub(super) mod paged;
 pub(super) mod param_field;
 pub(super) mod roving;

@@ -141,7 +141,7 @@ async function catches(lesson, hand) {
 function tooSmall(page) {
   return page.evaluate(() => {
     const shown = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
-    const targets = shown('.lesson__controls :is(button, select), .play :is(button:not(.btn--link), summary), .climax button, .tabs__tab, .remedy')
+    const targets = shown('.lesson__controls :is(button, select), .play :is(button:not(.btn--link), summary), .climax button, .tabs__tab, .remedy, .repairs button')
       .filter((it) => Math.min(it.getBoundingClientRect().width, it.getBoundingClientRect().height) < (it.closest('.account') ? 23.5 : 43.5));
     const hasText = (it) => [...it.childNodes].some((node) => node instanceof Text && node.data.trim());
     const texts = shown('body *:not(.stage *)').filter((it) => hasText(it) && parseFloat(getComputedStyle(it).fontSize) < 12.99);

@@ -60,7 +60,7 @@ export function measure() {
   const controls = all('button, a[href], input, select, summary, [role=slider]', document).filter((it) => {
     const hit = document.elementFromPoint(...middle(it));
     // Messages and lines of the account can be pressed, but count as content and not as controls.
-    return !svg.contains(it) && !it.closest('.in-flight, .caused') && hit && (it.contains(hit) || hit.contains(it));
+    return !svg.contains(it) && !it.closest('.in-flight, .repairs, .caused') && hit && (it.contains(hit) || hit.contains(it));
   });
   const onward = box(document.querySelector('.story__onward, [data-role=start-again], .playground__try .btn'));
   return {

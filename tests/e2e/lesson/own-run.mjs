@@ -13,7 +13,7 @@ export default {
     const lesson = await visits.visit({ ...PHONE, path: '#/lesson/raft?play=1', calm: true });
     const { page } = lesson;
     await page.locator(TABLE).waitFor();
-    const box = () => page.locator('.in-flight').boundingBox();
+    const box = () => page.locator('.stage').boundingBox();
     const before = await box();
     for (const name of ['S2', 'S1']) {
       await page.locator(TABLE).getByRole('rowheader', { name }).tap();

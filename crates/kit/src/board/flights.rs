@@ -187,7 +187,7 @@ impl Board {
     }
 
     /// Adjusts the positions of moving labels: keeps them within the stage's width, and shifts them vertically where
-    /// they would overlap each other, a button or the label of a set.
+    /// they would overlap each other, a button, or the label of a link or set.
     pub fn separate(&self, positions: &mut [Point]) {
         let moving = self.sprites.iter().enumerate().filter(|(_, it)| it.look.has_words() && it.rest.is_none());
         let labels: Vec<(usize, Point)> = moving.map(|(index, sprite)| (index, sprite.look.size())).collect();
@@ -203,7 +203,7 @@ impl Board {
                     positions[*index].y += shift / 2.0;
                     positions[*other].y -= shift / 2.0;
                 }
-                for obstacle in self.room.buttons.iter().chain(set_labels.clone().map(|(_, area)| area)) {
+                for obstacle in self.room.signs.iter().chain(set_labels.clone().map(|(_, area)| area)) {
                     positions[*index].y += shift_to_avoid(Area { at: positions[*index], size: *size }, *obstacle);
                 }
             }

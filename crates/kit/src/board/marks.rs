@@ -94,7 +94,7 @@ impl Marks {
             button.rect("remedy__shape", Area { at: place, size }, BUTTON_HEIGHT / 2.0);
             button.centred("", place, font, remedy.label);
             room.record_text(&mut button);
-            room.buttons.push(Area { at: place, size });
+            room.signs.push(Area { at: place, size });
             buttons.push((remedy.clone(), button.text.into()));
         }
         if let Some((from, to, words)) = self.armed {

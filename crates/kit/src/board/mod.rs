@@ -140,6 +140,7 @@ struct LazyDrawing {
     add_labels: fn(&[Candidate], &Staging, &mut Vec<MessageId>) -> Vec<MessageId>,
     place_while_paused: fn(&mut Traffic, Messages, &[MessageId], &Staging, &mut [Sprite]),
     pins: fn(&Card, &Staging, &Layout, &mut Occupancy, &mut Svg),
+    leave_callouts: fn(&mut Occupancy, &mut [Sprite]),
     link_labels: fn(&Staging, &Layout, &mut Occupancy, &mut Svg),
 }
 
@@ -153,6 +154,7 @@ static LAZY_DRAWING: LazyDrawing = LazyDrawing {
         traffic.place_while_paused(messages, required_labels, staging, sprites)
     },
     pins: pins::draw,
+    leave_callouts: resting::leave_callouts,
     link_labels: poor_links::draw_labels,
 };
 
@@ -231,6 +233,7 @@ impl Board {
         board.flights = traffic.draw_arrows(&staging, &mut board.sprites);
         if let Some(lazy) = lazy {
             (lazy.pins)(card, &staging, layout, &mut board.room, &mut notes);
+            (lazy.leave_callouts)(&mut board.room, &mut board.sprites);
         }
         if !card.pins.is_empty() {
             link_labels(&mut board.room, &mut notes, &staging);

@@ -23,7 +23,7 @@ const EDGES: [(f64, f64); 10] = [
 /// The left and right ends. Above or below a fact, a pin could be taken to mean the next row.
 const ENDS: &[(f64, f64)] = EDGES.split_at(8).1;
 
-/// The maximum width of an unlabelled message. A callout may cover such messages if the stage is full.
+/// The maximum width of an unlabelled message. A callout may displace such messages if the stage is full.
 const SYMBOL_WIDTH_MAX: f64 = 40.0;
 
 const NUMBER_FONT_SIZE: f64 = 15.0;
@@ -176,6 +176,7 @@ fn draw_callout(
     overlay.rect("node__shape", area, OUTLINE_CORNER_RADIUS);
     overlay.centred("", area.at, font, &words);
     room.taken.push(area);
+    room.callouts.push(area);
     room.targets.push((Target::Fact(id, fact), area));
     room.record_text(overlay);
     Some(())

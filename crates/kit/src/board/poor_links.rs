@@ -56,6 +56,7 @@ pub(crate) fn draw_labels(staging: &Staging, layout: &Layout, room: &mut Occupan
         if let Some((_, middle)) = room.free_along(link.way, (0.5, 1.0), size) {
             svg.chip("sign link__label", at(middle.x - size.x / 2.0, middle.y), font, words);
             room.taken.push(Area { at: middle, size });
+            room.signs.push(Area { at: middle, size });
             room.record_text(svg);
             labelled.push(words);
         }

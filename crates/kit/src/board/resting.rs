@@ -10,7 +10,7 @@
 
 use super::capsule::Face;
 use super::labelling::Candidate;
-use super::room::Target;
+use super::room::{Occupancy, Target};
 use super::staging::{Staging, Trail};
 use super::svg::{Svg, contains_point, grown};
 use super::traffic::{Sprite, Traffic};
@@ -86,6 +86,19 @@ fn label_each_kind(candidates: &[Candidate], labelled: &mut Vec<MessageId>) -> V
     }
     labelled.extend(chosen.iter().map(|candidate| candidate.message.id));
     required_labels
+}
+
+/// Moves each message that lies under a callout to the nearest free position.
+pub(super) fn leave_callouts(room: &mut Occupancy, sprites: &mut [Sprite]) {
+    for sprite in sprites {
+        let Some((progress, at)) = sprite.rest else { continue };
+        let size = sprite.look.size_at_rest();
+        let is_covered = room.callouts.iter().any(|callout| callout.meets(&Area { at, size }));
+        if is_covered && let Some(free) = room.nearest_free(at, size) {
+            sprite.rest = Some((progress, free));
+            room.taken.push(Area { at: free, size });
+        }
+    }
 }
 
 impl Traffic<'_> {

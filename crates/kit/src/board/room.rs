@@ -31,8 +31,10 @@ pub struct Occupancy {
     pub taken: Vec<Area>,
     /// The heads of arrows, which are taken too. A pin covers one only if it must.
     pub tips: Vec<Area>,
-    /// The buttons, which are taken too. They lie over the messages.
-    pub buttons: Vec<Area>,
+    /// The buttons and the labels of links, which are taken too. The labels of moving messages give way to them.
+    pub signs: Vec<Area>,
+    /// The callouts, which are taken too. Messages at rest give way to them.
+    pub callouts: Vec<Area>,
     /// Every text, with its bounding box.
     pub text_boxes: Vec<(Area, String)>,
     /// Where each thing that a pin can point at was drawn.

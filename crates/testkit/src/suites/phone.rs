@@ -7,11 +7,11 @@ use super::story::tracks;
 use crate::Tested;
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId};
-use kit::board::{Board, Font, Layout, Marks, Showing, Staging};
+use kit::board::{Board, Font, Layout, Showing, Staging};
 use kit::entry::{SEED, TaskScripts};
 use kit::scene::{Fact, Piece, Point};
 use kit::session::words::{NamesOf, parse, play};
-use kit::session::{NodeRow, Params, Session, TableView, asked_rule, remedies};
+use kit::session::{NodeRow, Params, Session, TableView, asked_rule};
 use std::collections::BTreeSet;
 
 /// The stage during a task, with plates and with discs.
@@ -126,9 +126,8 @@ fn task_flaws(entry: &Tested, task: &TaskScripts, shots: &mut String) -> Vec<Str
         let mut staging = Staging { has_list: true, ..run.staging(Micros::ZERO, None, lang) };
         let (table, mut layout) = (TableView::read(&run, &mut staging, lang), Layout::default());
         layout.update(&staging, if table.is_some() { DISCS_STAGE } else { TASK_STAGE });
-        let marks = Marks { remedies: remedies(&run, &staging, lang), ..Marks::default() };
         let showing = Showing { now: run.status().now, resting: true, lang, name_of: &|_| None };
-        let (board, _) = Board::marked(&staging, &marks, &layout, showing);
+        let board = Board::new(staging.clone(), &layout, showing);
         *shots += &format!("<figure data-task=\"{}\">{}</figure>", task.id, board.still(showing.now));
         let found = [
             board.flaws(),

@@ -224,7 +224,9 @@ impl StagedRun {
     fn assert_legible_at_rest(&self, name: &str) {
         let (now, lang) = (self.run.status().now, Lang::En);
         let (staging, size) = self.staging();
-        let marks = Marks { pins: Vec::new(), remedies: remedies(&self.run, &staging, lang), armed: None };
+        // A phone has its repair buttons below the stage.
+        let remedies = if self.size == PHONE_STAGE { Vec::new() } else { remedies(&self.run, &staging, lang) };
+        let marks = Marks { remedies, ..Marks::default() };
         let showing = Showing { now, resting: true, lang, name_of: &|_| None };
         let mut layout = Layout::default();
         layout.update(&staging, size);

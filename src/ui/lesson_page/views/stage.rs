@@ -2,6 +2,7 @@
 
 use super::{View, late_views};
 use crate::sim::digest_hex;
+use crate::strings::PlayStrings;
 use crate::ui::browser::chunks::Chunk;
 use crate::ui::browser::focus::is_on_page;
 use crate::ui::browser::sheet::Sheet;
@@ -63,7 +64,7 @@ pub fn tool_bar(view: &View) -> Html {
     }
 }
 
-/// The list of the messages in flight, and the table of nodes.
+/// The repairs of a narrow stage, the list of the messages in flight, and the table of nodes.
 pub fn foot(view: &View) -> Html {
     let View { player, snapshot, staging, lang, on, .. } = view;
     let is_far = player.panels().is_presenting();
@@ -74,14 +75,25 @@ pub fn foot(view: &View) -> Html {
         is_far || has_outcomes || player.overlays().is_tray_open() || player.page() != PageKind::Lesson;
     let unfolds = !player.clock().is_running() && !needs_room_below;
     let has_periodic = staging.scene.messages.iter().any(|message| message.lost.is_none());
+    let has_repairs = !view.stage_marks.remedies.is_empty();
     html! {
         if staging.has_list {
             <div class="stage-foot">
-                <InFlight rows={snapshot.in_flight.clone()} {has_periodic} {unfolds} {is_far} lang={*lang} on={&on.command} />
+                { repairs(view) }
+                <InFlight rows={snapshot.in_flight.clone()} {has_periodic} {unfolds} has_one_line={is_far || has_repairs} lang={*lang} on={&on.command} />
                 if let Some(table) = &snapshot.node_table { { node_table(table, staging, *lang, &on.press) } }
             </div>
         }
     }
+}
+
+/// A button for each fault that lasts. `foot.css` shows the row only below a stage that is too narrow for them.
+fn repairs(view: &View) -> Html {
+    let buttons = view.stage_marks.remedies.iter().map(|remedy| {
+        let onclick = view.send(Command::Inject(remedy.inputs.clone()));
+        html! { <button key={remedy.words.clone()} type="button" {onclick}><span>{ &remedy.words }</span></button> }
+    });
+    html! { <div class="repairs" role="group" aria-label={PlayStrings::of(view.lang).repairs}>{ for buttons }</div> }
 }
 
 pub fn stage(view: &View) -> Html {

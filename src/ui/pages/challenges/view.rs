@@ -20,6 +20,7 @@ use crate::ui::stage::{Pick, Stage};
 use crate::ui::widgets::dropdown::Dropdown;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::live_region::Live;
+use crate::ui::widgets::option_count::option_count;
 use kit::session::harm::Figure;
 use web_sys::Element;
 use yew::prelude::*;
@@ -280,8 +281,9 @@ impl Controller {
             return html! {
                 <div class="challenge__targets" key="targets" role="group" aria-labelledby="targets-title">
                     <p id="targets-title">{ &self.chosen_tool }{ " " }{ lang.pick("Which one?", "选哪一个？") }</p>
-                    <>{ for targets }</>
                     { button("cancel", "btn btn--quiet", lang.pick("Cancel", "取消").into(), Some(scope.callback(|_| Msg::Cancel))) }
+                    <>{ for targets }</>
+                    { option_count(self.choices.len(), lang) }
                 </div>
             };
         }
