@@ -74,14 +74,7 @@ pub(super) fn fuzzed(entry: &Entry, choices: &Choices) -> Result<Vec<Params>, Fa
     let named = [("nodes", &choices.nodes), ("variant", &choices.variant)];
     let all = entry.fuzzed().into_iter();
     let all = all.map(|params| apply_choices(entry, params, named, choices));
-    let mut different: Vec<Params> = Vec::new();
-    for params in all {
-        let params = params?;
-        if !different.contains(&params) {
-            different.push(params);
-        }
-    }
-    Ok(different)
+    Ok(kit::distinct(all.collect::<Result<Vec<Params>, _>>()?))
 }
 
 /// The parameters that expose a broken variant, with the user's choices on top.

@@ -103,9 +103,7 @@ impl Exam {
 
     /// The ids of its lessons, in the order of their questions.
     pub fn lessons(&self) -> Vec<&str> {
-        let mut lessons = Vec::new();
-        self.rows.iter().for_each(|row| kit::add_once(&mut lessons, row.lesson.as_str()));
-        lessons
+        kit::distinct(self.rows.iter().map(|row| row.lesson.as_str()))
     }
 
     /// A short code that a version and its key bear. It changes only with that version's questions.

@@ -3,9 +3,7 @@
 use crate::prices::price;
 use crate::protocol::{CACHE, LookAside, Reply};
 use engine::i18n::Lang;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Call;
-use kit::session::playground::Played;
+use kit::session::harm::{Call, Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<LookAside>] = &[("early-delete", old_price)];
 

@@ -11,7 +11,6 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{ask, each_asks};
 
@@ -20,8 +19,7 @@ type Card = kit::session::story::Card<LookAside>;
 type Step<'a> = &'a [Record<LookAside>];
 
 impl Teaching for This {
-    kit::teaching!([late_store, herd, writer], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([late_store, herd, writer], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {

@@ -6,8 +6,7 @@ use crate::properties::ring_now;
 use crate::protocol::Key;
 use engine::i18n::Lang;
 use kit::is_down;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Ch>] = &[("break-machine", unreadable_key)];
 

@@ -22,7 +22,6 @@ use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::playground::Outcome;
 use kit::session::story::Pins;
 use kit::session::{Aftermath, Conclusion, Lesson, Outlook, Params, Prediction, Seen, Teaching, TrialRequest};
@@ -35,8 +34,7 @@ type Card = kit::session::story::Card<Ch>;
 pub(super) const STORY_KEY: Key = Key(0);
 
 impl Teaching for HashingLesson {
-    kit::teaching!([idea, system, virtual_nodes, ranges], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([idea, system, virtual_nodes, ranges], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {

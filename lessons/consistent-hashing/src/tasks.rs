@@ -15,7 +15,10 @@ use crate::protocol::{Key, Message, Note, View, node_label};
 use engine::i18n::{Lang, say};
 use engine::sim::{Micros, NodeId, Record, What, World};
 use kit::session::{Refutation, Task};
-use kit::{Memory, Setting, add_once, given, is_down, join_with, joined, mistake, noted, notes, task, when_remembered};
+use kit::{
+    Memory, Setting, add_once, distinct, given, is_down, join_with, joined, mistake, noted, notes, task,
+    when_remembered,
+};
 use litemap::LiteMap;
 
 /// The settings that determine key placement, apart from the variant.
@@ -194,15 +197,8 @@ fn most_moved(world: &World<Ch>) -> bool {
 fn relieves_one_only(ring: &mut View, world: &World<Ch>, step: &[Record<Ch>]) -> bool {
     let Some(now) = committed(world, step) else { return false };
     let before = core::mem::replace(ring, now.clone());
-    let mut relieved = Vec::new();
-    for key in world.protocol().key_ids() {
-        if let (Some(from), Some(to)) = (before.owner(key), now.owner(key))
-            && from != to
-        {
-            add_once(&mut relieved, from);
-        }
-    }
-    relieved.len() == 1
+    let owners = world.protocol().key_ids().filter_map(|key| before.owner(key).zip(now.owner(key)));
+    distinct(owners.filter(|(from, to)| from != to).map(|(from, _)| from)).len() == 1
 }
 
 /// A write has been waiting for a second.

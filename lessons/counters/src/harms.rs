@@ -3,8 +3,7 @@
 use crate::cluster::{surviving, total};
 use crate::protocol::{Counters, Note};
 use engine::i18n::Lang;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Counters>] = &[("lww", lost_addition)];
 

@@ -18,7 +18,6 @@ use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Outlook, Params, Prediction, Seen, Teaching, TrialRequest};
 use kit::{Question, answers, ask, each_asks, inputs, sent};
 
@@ -26,8 +25,7 @@ type Script = kit::session::story::Script<Counters>;
 type Card = kit::session::story::Card<Counters>;
 
 impl Teaching for CountersLesson {
-    kit::teaching!([states, deltas, operations], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([states, deltas, operations], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {

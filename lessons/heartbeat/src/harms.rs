@@ -5,8 +5,7 @@ use crate::protocol::{Heartbeat, Note};
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, Record, What};
 use kit::session::Picture;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Heartbeat>] = &[("false-alarm", false_alarm)];
 

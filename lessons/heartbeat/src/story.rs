@@ -16,7 +16,6 @@ use engine::i18n::Lang;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Outlook, Seen, Teaching};
 use kit::{crash, crashed, is_down, notes};
 
@@ -29,8 +28,7 @@ const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 
 impl Teaching for This {
-    kit::teaching!([timeout, phi, swim], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([timeout, phi, swim], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {

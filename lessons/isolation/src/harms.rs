@@ -3,8 +3,7 @@
 use crate::bank::total;
 use crate::protocol::{DB, Isolation};
 use engine::i18n::Lang;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Isolation>] = &[("overdraw", overdraft)];
 

@@ -14,7 +14,6 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, NodeFault, NodeId, Power, What};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{YES, ask, can_talk, is_awake};
 
@@ -36,8 +35,7 @@ const REQUESTS: [(NodeId, Request); 10] = [
 ];
 
 impl Teaching for This {
-    kit::teaching!([lost_update, read_skew, write_skew, orphan], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([lost_update, read_skew, write_skew, orphan], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn trial_request(_: &Self::P) -> Option<TrialRequest<Self::P>> {

@@ -5,8 +5,7 @@ use crate::parts::balancer;
 use crate::protocol::{Balancer, Balancing};
 use engine::i18n::{Lang, say};
 use kit::session::Picture;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Balancing>] = &[("captured", captured_load)];
 

@@ -14,7 +14,6 @@ use engine::sim::What;
 use engine::sim::{Input, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Gauge, Outlook, Past, Seen, Teaching, TrialRequest};
 use kit::{ask, inputs, runs_at_full_speed};
 
@@ -29,8 +28,7 @@ type Script = kit::session::story::Script<Balancing>;
 type Card = kit::session::story::Card<Balancing>;
 
 impl Teaching for BalancingLesson {
-    kit::teaching!([choosing, health], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([choosing, health], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {

@@ -2,8 +2,7 @@
 
 use crate::protocol::{Locks, Note};
 use engine::i18n::Lang;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Locks>] = &[("break-token", old_token), ("break-reads", lost_update)];
 

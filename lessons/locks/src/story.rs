@@ -21,7 +21,6 @@ use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Lesson, Outlook, Params, Seen, Teaching, TrialRequest};
 use kit::{ask, each_asks, runs_at_full_speed};
 
@@ -29,8 +28,7 @@ type Script = kit::session::story::Script<Locks>;
 type Card = kit::session::story::Card<Locks>;
 
 impl Teaching for This {
-    kit::teaching!([leases, zookeeper, redlock], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([leases, zookeeper, redlock], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {

@@ -3,8 +3,7 @@
 use crate::cluster::{B1, database, disk, view};
 use crate::protocol::MessageLog;
 use engine::i18n::Lang;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<MessageLog>] = &[("skip", skipped_record)];
 

@@ -14,7 +14,6 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Power};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Aftermath, Conclusion, Outlook, Teaching, TrialRequest};
 use kit::{YES, ask, can_talk, is_awake, is_down, noted};
 
@@ -23,8 +22,7 @@ type Card = kit::session::story::Card<MessageLog>;
 type Seen<'a> = kit::session::Seen<'a, MessageLog>;
 
 impl Teaching for This {
-    kit::teaching!([acks, in_sync, epochs, offsets], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([acks, in_sync, epochs, offsets], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiment::EXPERIMENTS;
 
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {

@@ -15,7 +15,6 @@ use engine::protocols::register::{Command, Key};
 use engine::sim::{Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::playground::Played;
 use kit::session::{Aftermath, Conclusion, Outlook, Seen, SeenMessage, Teaching, TrialRequest};
 use kit::{find_in_notes, noted, register};
@@ -28,8 +27,7 @@ pub type Step<'a> = &'a [Record<Paxos>];
 const NOBODY: usize = 0;
 
 impl Teaching for PaxosLesson {
-    kit::teaching!([one_value, many_values, duel], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([one_value, many_values, duel], tasks, crate::harms::ALL);
     const SAFE_TASKS: &'static [&'static str] = &["overruled"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 

@@ -5,9 +5,8 @@ use crate::store::{disk, serving};
 use engine::i18n::{Lang, say};
 use engine::protocols::served::Note::Server;
 use engine::sim::NodeId;
-use kit::add_once;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::distinct;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Store>] = &[("lose-one", lost_write), ("break-alone", two_primaries)];
 
@@ -52,8 +51,7 @@ fn lost_write(played: &Played<Store>, lang: Lang) -> Harm {
     let Some((_, primary, _)) = takeover else { return Harm::default() };
     let log = disk(played.world, primary).map_or(&[][..], |disk| &disk.log);
     // A write that its client repeats can be answered by both servers.
-    let mut writes = Vec::new();
-    answers(played).iter().for_each(|answer| add_once(&mut writes, answer.write));
+    let writes = distinct(answers(played).into_iter().map(|answer| answer.write));
     let kept = writes.iter().filter(|write| log.iter().any(|record| write_of(record) == **write)).count();
     let promise = Figure::new(lang.pick("writes answered", "已答复的写入"), writes.len());
     Harm::new(promise, Figure::new(say!(lang, "of these, primary S{primary} has", "其中主节点 S{primary} 存有"), kept))
@@ -76,8 +74,7 @@ fn two_primaries(played: &Played<Store>, lang: Lang) -> Harm {
         let other = answers.iter().find(|other| other.index == one.index && differ(one, other))?;
         Some([one.server, other.server])
     });
-    let mut primaries = serving(played.world);
-    rivals.iter().flatten().for_each(|id| add_once(&mut primaries, *id));
+    let primaries = distinct(serving(played.world).into_iter().chain(rivals.into_iter().flatten()));
     let names = primaries.iter().map(|id| format!("S{id}"));
     let fact = Figure::list(lang.pick("act as primary", "自认为是主节点"), names, lang);
     Harm::new(Figure::new(lang.pick("primaries allowed", "允许的主节点数"), 1), fact)

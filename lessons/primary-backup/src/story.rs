@@ -17,7 +17,6 @@ use engine::protocols::served::Message as Sent;
 use engine::sim::{Input, Micros, NodeId, Record, What, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::story::Pins;
 use kit::session::{Outlook, Params, Prediction, Seen, Teaching, TrialRequest};
 use kit::{NO, Question, YES, register};
@@ -27,8 +26,7 @@ type Script = kit::session::story::Script<Store>;
 type Card = kit::session::story::Card<Store>;
 
 impl Teaching for This {
-    kit::teaching!([takeover, chain], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([takeover, chain], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {

@@ -2,9 +2,7 @@
 
 use crate::protocol::{Quorums, Reply};
 use engine::i18n::Lang;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Call;
-use kit::session::playground::Played;
+use kit::session::harm::{Call, Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Quorums>] = &[("stale-read", stale_read)];
 

@@ -13,7 +13,6 @@ use engine::i18n::{Lang, Text};
 use engine::sim::{Input, Micros, NodeId, Record, World};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Outlook, Seen, Teaching, TrialRequest};
 use kit::{answers, ask, join_with, sent};
 
@@ -32,8 +31,7 @@ const SECOND_CLIENT: u16 = 1;
 const WRITE_QUORUM_SET: usize = 0;
 
 impl Teaching for This {
-    kit::teaching!([quorums, conflicts, sloppy, empty_disk], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([quorums, conflicts, sloppy, empty_disk], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn timeout(protocol: &Self::P) -> Option<Micros> {

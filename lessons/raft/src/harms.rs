@@ -4,9 +4,8 @@ use crate::protocol::{AppendEntries, Entry, Index, Message, Note, Raft, Term};
 use crate::story::leaders;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, What};
-use kit::add_once;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
+use kit::{add_once, distinct};
 
 pub const ALL: &[TaskHarm<Raft>] = &[
     ("two-leaders", two_leaders),
@@ -83,8 +82,7 @@ fn leader_lacks_write(played: &Played<Raft>, lang: Lang) -> Harm {
     let Some(&leader) = last_elected(played).1.last() else { return Harm::default() };
     let counts_writes = played.world.protocol().clients > 1;
     let identity = |entry: &Entry| (entry.client, entry.sequence, if counts_writes { 0 } else { entry.term });
-    let mut committed = Vec::new();
-    committed_entries(played).into_iter().for_each(|entry| add_once(&mut committed, identity(entry)));
+    let committed = distinct(committed_entries(played).into_iter().map(identity));
     let log = played.world.slots()[leader.index()].disk.log.entries();
     let kept = committed.iter().filter(|wanted| log.iter().any(|entry| identity(entry) == **wanted)).count();
     let label = if counts_writes {

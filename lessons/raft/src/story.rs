@@ -18,15 +18,13 @@ use engine::protocols::register::Key;
 use engine::sim::{Micros, NodeId, World};
 use kit::register;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Aftermath, Conclusion, Outlook, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Raft>;
 type Card = kit::session::story::Card<Raft>;
 
 impl Teaching for RaftLesson {
-    kit::teaching!([election, repair, figure_8, reads, pre_vote, members], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([election, repair, figure_8, reads, pre_vote, members], tasks, crate::harms::ALL);
     const SAFE_TASKS: &'static [&'static str] = &["lost-entry"];
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 

@@ -6,9 +6,8 @@ use crate::story::percent_of_load;
 use crate::tasks::OUTLIVED;
 use engine::i18n::Lang;
 use engine::sim::{Micros, What};
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
-use kit::{add_once, is_down};
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
+use kit::{distinct, is_down};
 
 pub const ALL: &[TaskHarm<Retry>] =
     &[("charged-twice", charged_twice), ("failed-but-charged", failed_but_charged), ("storm", storm)];
@@ -20,11 +19,11 @@ fn charges(played: &Played<Retry>) -> Vec<Key> {
 }
 
 fn charged_twice(played: &Played<Retry>, lang: Lang) -> Harm {
-    let (charges, mut payments) = (charges(played), Vec::new());
-    charges.iter().for_each(|key| add_once(&mut payments, *key));
-    let promise = Figure::new(lang.pick("payments taken", "已收的付款"), payments.len());
+    let charges = charges(played);
+    let payments = distinct(&charges).len();
+    let promise = Figure::new(lang.pick("payments taken", "已收的付款"), payments);
     Harm::new(promise, Figure::new(lang.pick("times charged", "扣款次数"), charges.len()))
-        .parted_if(charges.len() > payments.len(), [SERVICE])
+        .parted_if(charges.len() > payments, [SERVICE])
 }
 
 fn failed_but_charged(played: &Played<Retry>, lang: Lang) -> Harm {

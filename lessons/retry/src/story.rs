@@ -12,15 +12,13 @@ use engine::sim::{Micros, NodeId, Power, Record, What, World};
 use kit::answers;
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Aftermath, Conclusion, Gauge, Outlook, Past, Seen, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Retry>;
 type Card = kit::session::story::Card<Retry>;
 
 impl Teaching for RetryLesson {
-    kit::teaching!([lost, storm, jitter], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([lost, storm, jitter], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {

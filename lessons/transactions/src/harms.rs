@@ -4,8 +4,7 @@ use crate::protocol::{Note, State, Transactions};
 use crate::queries::{balances, bank_in_state, banks, disk, opening_total};
 use engine::i18n::Lang;
 use engine::sim::Micros;
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Played;
+use kit::session::harm::{Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Transactions>] = &[("block", frozen_banks), ("split", lost_money)];
 

@@ -16,7 +16,6 @@ use engine::i18n::{Lang, Text, say};
 use engine::sim::{Input, Micros, NodeId};
 use kit::scene::Subject;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Aftermath, Conclusion, Outlook, Seen, Teaching, TrialRequest};
 use kit::{ask, crash_role, crashed, everybody_runs};
 
@@ -33,8 +32,7 @@ const MOVE: Request = Request::Move(10, B1, B2);
 const MONEY: Subject = Subject::Set(0);
 
 impl Teaching for This {
-    kit::teaching!([two_phase, three_phase, saga], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([two_phase, three_phase, saga], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {

@@ -4,9 +4,7 @@ use crate::mode::Mode;
 use crate::protocol::Voting;
 use crate::protocol::majority::{Input, Majority, Output, square};
 use engine::i18n::{Lang, say};
-use kit::session::harm::{Figure, Harm, TaskHarm};
-use kit::session::playground::Call;
-use kit::session::playground::Played;
+use kit::session::harm::{Call, Figure, Harm, Played, TaskHarm};
 
 pub const ALL: &[TaskHarm<Voting>] = &[("break-silence", wrong_result), ("break-input", wrong_result)];
 

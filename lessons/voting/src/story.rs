@@ -16,15 +16,13 @@ use engine::i18n::{Lang, say};
 use engine::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeId};
 use kit::each_asks;
 use kit::session::experiment::Experiment;
-use kit::session::harm::TaskHarm;
 use kit::session::{Aftermath, Conclusion, Outlook, Teaching, TrialRequest};
 
 type Script = kit::session::story::Script<Voting>;
 type Card = kit::session::story::Card<Voting>;
 
 impl Teaching for VotingLesson {
-    kit::teaching!([majority, quorums, generals, three_generals], tasks);
-    const HARMS: &'static [TaskHarm<Self::P>] = crate::harms::ALL;
+    kit::teaching!([majority, quorums, generals, three_generals], tasks, crate::harms::ALL);
     const EXPERIMENTS: &'static [Experiment] = &experiments::EXPERIMENTS;
 
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {

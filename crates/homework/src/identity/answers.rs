@@ -31,9 +31,7 @@ pub fn work_label(work: &Work<'_>) -> String {
     let is_one_persons = student.basis.is_platform() && !account_id.is_empty();
     let tag = if is_one_persons { String::new() } else { format!("{:08x}", source.tag) };
     let all = label(&format!("{} {account_id} {} {tag}", student.account_name, source.typed));
-    let mut words = Vec::new();
-    all.split('-').for_each(|word| kit::add_once(&mut words, word));
-    words.join("-")
+    kit::distinct(all.split('-')).join("-")
 }
 
 pub struct Answers<'a> {

@@ -13,6 +13,13 @@ pub fn add_once<T: PartialEq>(list: &mut Vec<T>, value: T) {
     }
 }
 
+/// Each value once, in the order in which they first come.
+pub fn distinct<T: PartialEq>(values: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut list = Vec::new();
+    values.into_iter().for_each(|value| add_once(&mut list, value));
+    list
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -34,7 +34,7 @@ pub use checklist::{Checklist, LineKind, Lines, Memory};
 pub use elections::unstable_leadership;
 pub use goals::{breaks, goal, solves, when, when_lasting, when_remembered};
 pub use histories::judged_counter;
-pub use lists::{add_once, join_with};
+pub use lists::{add_once, distinct, join_with};
 pub use monitors::quiet_after;
 pub use monitors::{
     PropertyRow, data_loss, event_monitor, find_in_notes, flight_scan, is_down, lasting, noted, notes,

@@ -143,11 +143,13 @@ macro_rules! scripts {
 }
 
 /// In `impl Teaching`: the modules of the stories, as for [`scripts`], and the module that has the functions `tasks` and
-/// `refutations`, as in `teaching!([lost, storm], tasks)`. A story that could not be told as declared does not compile.
+/// `refutations`, as in `teaching!([lost, storm], tasks)`. A lesson with challenges adds its `HARMS` as a third argument.
+/// A story that could not be told as declared does not compile.
 #[macro_export]
 macro_rules! teaching {
-    ([$($stories:tt)+], $($tasks:ident)::+) => {
+    ([$($stories:tt)+], $($tasks:ident)::+ $(, $harms:path)?) => {
         $crate::scripts![$($stories)+];
+        $(const HARMS: &'static [$crate::session::harm::TaskHarm<Self::P>] = $harms;)?
 
         fn tasks() -> Vec<$crate::session::Task<Self::P>> {
             const { $crate::session::story::Script::check(Self::SCRIPTS) };

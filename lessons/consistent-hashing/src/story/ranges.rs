@@ -20,7 +20,7 @@ use kit::scene::Subject;
 use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Lesson, Params, Prediction, Seen};
-use kit::{Question, add_once, ask, given, noted, track};
+use kit::{Question, ask, distinct, given, noted, track};
 
 pub const SCRIPT: Script = Script::new(
     "ranges",
@@ -235,12 +235,8 @@ pub fn playground() -> Playground<Ch> {
 
 /// The nodes that have answered reads of the neighbouring keys, once the last of those is answered.
 fn readers(played: &Played<Ch>) -> Option<Vec<NodeId>> {
-    let mut nodes = Vec::new();
-    for (_, node, note) in played.notes() {
-        if matches!(note, Note::Served(key, ..) if READ.contains(key)) {
-            add_once(&mut nodes, node);
-        }
-    }
+    let reads = played.notes().filter(|(.., note)| matches!(note, Note::Served(key, ..) if READ.contains(key)));
+    let nodes = distinct(reads.map(|(_, node, _)| node));
     played.notes().any(|(.., note)| is_last_read(note)).then_some(nodes)
 }
 

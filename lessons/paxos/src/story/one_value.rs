@@ -20,7 +20,7 @@ use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::{Params, Prediction, Seen};
 use kit::{
-    Question, add_once, ask, everybody_runs, given, node_option_index, node_options, noted, on_note, running, track,
+    Question, ask, distinct, everybody_runs, given, node_option_index, node_options, noted, on_note, running, track,
 };
 
 pub const SCRIPT: Script = Script::new(
@@ -238,10 +238,7 @@ fn playground() -> Playground<Paxos> {
 }
 
 fn outcome(played: &Played<Paxos>, lang: Lang) -> Outcome {
-    let mut values: Vec<Decree> = Vec::new();
-    for (.., vote) in choices(played) {
-        add_once(&mut values, vote.decree);
-    }
+    let values = distinct(choices(played).into_iter().map(|(.., vote)| vote.decree));
     let words = match values[..] {
         [] => return Outcome::neutral(say!(lang, "nobody has the seat yet", "座位尚无归属")),
         [Decree::Value(buyer @ 1..=2)] => {

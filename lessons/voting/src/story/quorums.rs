@@ -17,7 +17,7 @@ use kit::session::playground::Move::{Do, WaitMs};
 use kit::session::playground::{Outcome, Played, Playground, Safeguard, Sentence};
 use kit::session::story::Pins;
 use kit::session::{Lesson, Params, Prediction, Seen};
-use kit::{Question, add_once, ask, everybody_runs, given, track};
+use kit::{Question, ask, distinct, everybody_runs, given, track};
 
 pub const SCRIPT: Script = Script::new(
     "quorums",
@@ -165,10 +165,8 @@ fn crash(world: &World) -> Option<Input> {
 
 /// The distinct versions of the running copies, with their values, oldest first.
 fn versions(world: &World) -> Vec<(Version, u64)> {
-    let mut all = Vec::new();
-    for slot in copies_up(world).filter_map(|id| world.slot(id)) {
-        add_once(&mut all, (slot.disk.quorum.version, slot.disk.quorum.value));
-    }
+    let slots = copies_up(world).filter_map(|id| world.slot(id));
+    let mut all = distinct(slots.map(|slot| (slot.disk.quorum.version, slot.disk.quorum.value)));
     sort_few(&mut all);
     all
 }

@@ -20,11 +20,7 @@ impl Documents {
         let unsaved = self.unsaved.borrow();
         let held =
             unsaved.iter().rev().filter(|write| write.target == Target::Bin && write.id.bin_key() == id.bin_key());
-        let mut entries = Vec::new();
-        for entry in held.map(|write| write.id.bin_entry(&write.text)).chain(self.saved_entries(id)) {
-            kit::add_once(&mut entries, entry);
-        }
-        entries
+        kit::distinct(held.map(|write| write.id.bin_entry(&write.text)).chain(self.saved_entries(id)))
     }
 
     fn saved_entries(&self, id: &Id) -> Vec<String> {

@@ -126,13 +126,7 @@ impl Story {
 
     /// The lessons of its moments, each once.
     pub fn lessons(&self) -> Vec<&'static str> {
-        let mut lessons = Vec::new();
-        for lesson in self.moments.iter().filter_map(Moment::lesson) {
-            if !lessons.contains(&lesson) {
-                lessons.push(lesson);
-            }
-        }
-        lessons
+        kit::distinct(self.moments.iter().filter_map(Moment::lesson))
     }
 
     /// Its file, packed as a run is for a link; `None` if that is too long.

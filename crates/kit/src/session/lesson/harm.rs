@@ -1,6 +1,6 @@
 //! The line below a challenge's stage: what was promised or believed, beside the fact.
 
-use super::playground::Played;
+pub use super::playground::{Call, Played};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 

@@ -98,12 +98,10 @@ impl Worst {
     pub fn of(run: &Session, mention: Mention) -> Option<Self> {
         let all = poor_places(run);
         let (worst, defect) = *all.iter().max_by_key(|(_, defect)| defect.weight())?;
-        let mut places = Vec::new();
-        for (place, own) in all {
-            if own == defect && discriminant(&place) == discriminant(&worst) && places.len() < PLACES_MAX {
-                crate::add_once(&mut places, place);
-            }
-        }
+        let alike =
+            all.into_iter().filter(|(place, own)| *own == defect && discriminant(place) == discriminant(&worst));
+        let mut places = crate::distinct(alike.map(|(place, _)| place));
+        places.truncate(PLACES_MAX);
         (defect.weight().0 >= mention).then_some(Self { defect, places })
     }
 

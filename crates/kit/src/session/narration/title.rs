@@ -161,8 +161,7 @@ impl Narrator<'_> {
 
     /// The parts of an act, each once, or `summary` if they are too many.
     fn parts(self, parts: Vec<String>, summary: &str) -> String {
-        let mut seen = Vec::new();
-        parts.into_iter().for_each(|part| crate::add_once(&mut seen, part));
+        let seen = crate::distinct(parts);
         if seen.len() > PARTS_MAX { summary.to_owned() } else { seen.join(self.lang.pick(", and ", "，又")) }
     }
 

@@ -15,7 +15,7 @@ mod setup;
 mod view;
 
 pub use crate::session::lesson::playground::{
-    Call, Move, Outcome, PLAYGROUND_SEED, Played, Playground, Promise, Safeguard, Sentence,
+    Move, Outcome, PLAYGROUND_SEED, Played, Playground, Promise, Safeguard, Sentence,
 };
 pub use {
     answer::AnswerView,
