@@ -48,7 +48,7 @@ impl Budget {
             Self::Frame => 817 * 1024,
             Self::Task => 818 * 1024,
             Self::Whole => 1209 * 1024,
-            Self::Further => 108 * 1024,
+            Self::Further => 112 * 1024,
             Self::Lab => 265 * 1024,
             Self::Challenge => 577 * 1024,
             Self::Workshop => 702 * 1000,

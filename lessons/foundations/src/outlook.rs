@@ -2,6 +2,7 @@
 
 use crate::decisions::{deciders, decision, disagreement, disk, has_anybody_begun, name, names};
 use crate::protocol::{Bit, Consensus, Mode, NODES, Tie};
+use crate::story::is_on_its_way;
 use engine::i18n::{Lang, say};
 use engine::sim::{NodeId, World};
 use kit::session::Outlook;
@@ -52,6 +53,13 @@ fn obstacle(world: &World<Consensus>, id: NodeId, lang: Lang) -> Option<String> 
         let state = if is_down(world, id) { lang.pick("down", "崩溃") } else { lang.pick("paused", "暂停") };
         return Some(say!(lang, "{who} is {state}, and has not decided.", "{who} 已{state}，还没有决定。"));
     }
+    if !will_begin(world, id, NODES.len()) {
+        return Some(say!(
+            lang,
+            "{who} has not begun, and hears no node that has.",
+            "{who} 还没有开始，也收不到已开始的节点的消息。"
+        ));
+    }
     let withheld = names(unheard(world, id).filter(|other| !can_tell(world, *other, id)), lang);
     let heard = names(senders(world, id), lang);
     match world.protocol().mode {
@@ -65,8 +73,8 @@ fn obstacle(world: &World<Consensus>, id: NodeId, lang: Lang) -> Option<String> 
         Mode::Rounds if can_go_on(world, id, NODES.len()) => None,
         Mode::Rounds if heard.is_empty() => Some(say!(
             lang,
-            "{who} needs to hear one other node, but no new message can reach it.",
-            "{who} 需要收到另一个节点的消息，但新消息无法到达它。"
+            "{who} needs to hear one other node, but no new message comes.",
+            "{who} 需要收到另一个节点的消息，却不会再有新消息到来。"
         )),
         Mode::Rounds => Some(say!(
             lang,
@@ -116,12 +124,21 @@ fn can_go_on(world: &World<Consensus>, id: NodeId, links: usize) -> bool {
 
 /// Whether one node's value can still get to another. A node that has the other's value repeats its own only when asked.
 fn can_tell(world: &World<Consensus>, from: NodeId, to: NodeId) -> bool {
-    can_deliver(world, from, to) && (can_deliver(world, to, from) || unheard(world, from).any(|id| id == to))
+    let will_send = can_deliver(world, to, from) || unheard(world, from).any(|id| id == to);
+    is_on_its_way(world, from, to) || will_send && senders(world, to).any(|id| id == from)
 }
 
-/// The other nodes whose new messages can reach this one.
+/// A node begins at its first message, which can come along a chain of so many `links`.
+fn will_begin(world: &World<Consensus>, id: NodeId, links: usize) -> bool {
+    let wakes_it = |other| can_deliver(world, other, id) && will_begin(world, other, links - 1);
+    disk(world, id).has_begun || links > 0 && world.ids().any(wakes_it)
+}
+
+/// The other nodes that send new messages, and reach this one.
 fn senders(world: &World<Consensus>, id: NodeId) -> impl Iterator<Item = NodeId> {
-    world.ids().filter(move |other| *other != id && can_deliver(world, *other, id))
+    world
+        .ids()
+        .filter(move |other| *other != id && can_deliver(world, *other, id) && will_begin(world, *other, NODES.len()))
 }
 
 fn unheard(world: &World<Consensus>, id: NodeId) -> impl Iterator<Item = NodeId> {

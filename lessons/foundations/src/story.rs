@@ -56,6 +56,6 @@ fn slow_down(world: &World<Consensus>, from: NodeId, to: NodeId) -> Option<Input
     (!is_slow(world, from, to)).then_some(Input::Link(LinkTo::OneWay(from, to), LinkChange::Latency(SLOW)))
 }
 
-fn is_on_its_way(world: &World<Consensus>, from: NodeId, to: NodeId) -> bool {
+pub fn is_on_its_way(world: &World<Consensus>, from: NodeId, to: NodeId) -> bool {
     world.in_flight().values().any(|flight| (flight.from, flight.to) == (from, to))
 }

@@ -16,15 +16,10 @@ pub const ALL: &[TaskHarm<Raft>] = &[
 
 /// The highest term that has had a leader, and all of its leaders.
 fn last_elected(played: &Played<Raft>) -> (Term, Vec<NodeId>) {
-    let (mut highest, mut winners) = (1, Vec::new());
-    for (_, id, note) in played.notes() {
-        match *note {
-            Note::BecameLeader { term } if term > highest => (highest, winners) = (term, vec![id]),
-            Note::BecameLeader { term } if term == highest => add_once(&mut winners, id),
-            _ => {}
-        }
-    }
-    (highest, winners)
+    let term_won = |note: &Note| if let Note::BecameLeader { term } = note { Some(*term) } else { None };
+    let highest = played.notes().filter_map(|(.., note)| term_won(note)).max().unwrap_or(1);
+    let victories = played.notes().filter(|(.., note)| term_won(note) == Some(highest));
+    (highest, distinct(victories.map(|(_, id, _)| id)))
 }
 
 fn servers(label: impl Into<String>, ids: &[NodeId], lang: Lang) -> Figure {

@@ -105,8 +105,8 @@ pub fn old_entry(world: &World<Raft>, leader: NodeId, lang: Lang) -> Option<Stri
     let is_old = log.last_term() < server.current_term && !world.protocol().variants.has(Variant::CommitByCounting);
     (is_old && server.commit_index < index).then_some(say!(
         lang,
-        " Entry {index} is from an earlier term, so S{leader} commits it only with an entry of its own term.",
-        "条目 {index} 来自更早的任期，所以 S{leader} 只能把它和本任期的条目一起提交。"
+        " Entry {index} is from an earlier term, so S{leader} takes it for committed only once an entry of its own term is.",
+        "条目 {index} 来自更早的任期，所以要等本任期的某个条目提交之后，S{leader} 才认定它已提交。"
     ))
 }
 

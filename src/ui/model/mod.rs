@@ -39,8 +39,6 @@ pub(crate) mod paths;
 pub(crate) mod player;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod practice;
-#[cfg(all(test, not(target_arch = "wasm32")))]
-mod predictions;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod program_draft;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -1,5 +1,8 @@
 //! Addresses and browser storage as releases since 0.1.4 wrote them, in `tests/it/released/`. Those files never change.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod predictions;
+
 use super::design::asked::Asked;
 use super::design::drafts::Drafts;
 use super::lecture::{LECTURE, Lecture};

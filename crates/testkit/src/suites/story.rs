@@ -1,5 +1,5 @@
-//! Every story can be followed to its end, and its run decides every question. `src/ui/model/predictions.rs` checks
-//! which option that is.
+//! Every story can be followed to its end, and its run decides every question. The top crate's tests
+//! check which option that is.
 
 use crate::Tested;
 use crate::seeds::seeds;

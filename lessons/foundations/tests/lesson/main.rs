@@ -92,6 +92,15 @@ fn now_says_who_has_decided_and_what_holds_up_each_other_node() {
     check(zero, "1ms crash N3", &["N1 and N2 decided 0", "N3 is down"]);
     check(zero, "1ms pause N3", &["N1 and N2 decided 0", "N3 is paused"]);
     check(&[], "1ms cut N3>N1", &["N2 and N3 decided 1", "cannot get one from N3"]);
+    check(&[], "1ms cut N1-N3; 1ms cut N2>N3", &["N2 needs all three values, but cannot", "N3 has not begun"]);
+}
+
+#[test]
+fn now_does_not_give_up_a_value_that_is_on_its_way() {
+    let script = "0s latency all fixed 100ms; 2ms request N1 begin; 150ms crash N3";
+    assert_eq!(decisions(&[], &format!("{script}; 1s end")), [Some(1), Some(1), None]);
+    let sentence = now(&[], &format!("{script}; 160ms end"));
+    assert!(sentence.contains("still waits") && !sentence.contains("cannot get"), "{sentence}");
 }
 
 #[test]
@@ -101,22 +110,24 @@ fn after_a_crash_two_nodes_that_keep_their_values_tie_for_ever_and_now_says_so()
     assert!(now(given!["mode" = "rounds"], script).contains("tie for ever"));
 }
 
-/// Each of the 64 ways to cut links in one direction, with and without a crash.
+/// Each of the 64 ways to cut links in one direction, with and without a crash, and with one node that begins.
 #[test]
 fn now_says_that_a_node_goes_on_only_if_it_does() {
     const LINKS: [&str; 6] = ["N1>N2", "N1>N3", "N2>N1", "N2>N3", "N3>N1", "N3>N2"];
     let settings = given!["mode" = "rounds", "tie" = "zero"];
-    for (cuts, crash) in (0..64).flat_map(|cuts| [(cuts, ""), (cuts, "3ms crash N3; ")]) {
+    let others = "2ms request N2 begin; 2ms request N3 begin; ";
+    let continuations = [String::new(), others.to_owned(), format!("{others}3ms crash N3; ")];
+    for (cuts, then) in (0..64).flat_map(|cuts| continuations.iter().map(move |then| (cuts, then))) {
         let cut =
             (0..LINKS.len()).filter(|link| (cuts >> link) & 1 == 1).map(|link| format!("1ms cut {}; ", LINKS[link]));
-        let begin = "2ms request N1 begin; 2ms request N2 begin; 2ms request N3 begin";
-        let script = format!("{}{begin}; {crash}10s end", String::from_iter(cut));
+        let script = format!("{}2ms request N1 begin; {then}10s end", String::from_iter(cut));
         let played = testkit::played::<This>(settings, 1, &script);
         let sentence = kit::session::outlook(&played.run, Lang::En).unwrap().sentence;
         for (index, slot) in played.world.slots().iter().enumerate() {
             let name = format!("N{}", index + 1);
             let is_stuck = slot.disk.decision.is_none() && slot.disk.position.is_none_or(|it| it.round < 5);
-            let is_called_stuck = ["is down", "needs to hear", "hears only"].map(|it| format!("{name} {it}"));
+            let is_called_stuck =
+                ["is down", "has not begun", "needs to hear", "hears only"].map(|it| format!("{name} {it}"));
             assert_eq!(is_called_stuck.iter().any(|it| sentence.contains(it)), is_stuck, "{script}: {sentence}");
         }
     }

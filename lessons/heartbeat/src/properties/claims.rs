@@ -14,7 +14,7 @@ use engine::i18n::{Text, text};
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeId, Power, Record, What, World};
 use kit::scene::decimal;
 use kit::session::Picture;
-use kit::{add_once, inputs, is_down, notes};
+use kit::{distinct, inputs, is_down, notes};
 
 /// The shortest and the longest delay on a link.
 pub fn delay_range(link: LinkSettings) -> (Micros, Micros) {
@@ -192,14 +192,10 @@ impl JustifiedSuspicion {
         // A dropped message no longer reveals its link, so a fault of any message counts for every link.
         let message_tampered = inputs(records).any(|input| matches!(input, Input::Message(..)));
         let network = world.network();
-        let mut held = Vec::new();
         let (_, most) = delay_range(self.link);
-        for flight in world.in_flight().values() {
-            // Links keep the order of messages, so a slow one delays others even after its link is mended.
-            if flight.held || flight.leg.until_at - flight.leg.from_at > most {
-                add_once(&mut held, (flight.from, flight.to));
-            }
-        }
+        // Links keep the order of messages, so a slow one delays others even after its link is mended.
+        let late = world.in_flight().values().filter(|it| it.held || it.leg.until_at - it.leg.from_at > most);
+        let held = distinct(late.map(|flight| (flight.from, flight.to)));
         let is_wrong = |from, to| {
             message_tampered
                 || network.cut(from, to).is_some()

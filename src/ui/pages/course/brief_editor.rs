@@ -55,12 +55,7 @@ pub fn chooser(syllabus: &Syllabus, set: &Callback<Syllabus>, lang: Lang) -> Htm
     let built_in = Level::briefs().filter_map(Level::task).map(|task| SetBrief { task, wording: Wording::default() });
     let links = SavedLinks::briefs(documents());
     let saved = links.all().filter_map(|link| of_link(&format!("?{}", link.query)).ok());
-    let mut all = Vec::from_iter(built_in);
-    for brief in saved.chain(syllabus.briefs.iter().cloned()) {
-        if !all.contains(&brief) {
-            all.push(brief);
-        }
-    }
+    let all = kit::distinct(built_in.chain(saved).chain(syllabus.briefs.iter().cloned()));
     let pasted = link_field(syllabus, set, lang, |syllabus, link| try_add(syllabus, of_link(link)?));
     html! {
         <fieldset data-role="briefs">

@@ -79,9 +79,12 @@ fn questions(_: &Params) -> Vec<Prediction<MyProtocol>> {
         Question::<MyProtocol>::new("copy")
             .asked_when(|world, _| on_its_way(world) >= 2)
             .options(yes_or_no)
-            .answer(|_, records| passes_over(records).then_some(NOT_TAKEN))
+            .answer(|world, records| {
+                let takes_the_last = takes(world, records) && on_its_way(world) == 0;
+                if passes_over(records) { Some(NOT_TAKEN) } else { takes_the_last.then_some(TAKEN) }
+            })
             .within(Micros::from_s(10))
-            .otherwise(TAKEN),
+            .or_undecided(),
     ]
 }
 

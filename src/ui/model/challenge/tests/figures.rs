@@ -31,7 +31,7 @@ fn an_addition_on_a_crashed_replica_is_lost_only_without_the_fix() {
 #[test]
 fn a_fair_share_is_that_of_the_servers_in_use() {
     let line = line("captured", "crash S1, go");
-    assert!(line.starts_with("[fair with 5 in use 20 % | "), "{line}");
+    assert!(line.starts_with("[5 in use, fair share 20 % | "), "{line}");
 }
 
 #[test]

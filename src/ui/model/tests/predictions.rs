@@ -1,11 +1,11 @@
 //! Tests each story's questions against the keys that their headings in `en.md` declare, and records what the page says
 //! to each wrong option. The heading's form is in docs/reference/lesson-prose.md.
 
-use super::prose::{Prose, QuestionProse, spoken};
-use super::walk::{Stop, Walk};
 use crate::i18n::Lang;
 use crate::lessons::{Entry, all, prose};
 use crate::session::{Answer, Drive, Driven, Params, PredictionView, Session};
+use crate::ui::model::prose::{Prose, QuestionProse, spoken};
+use crate::ui::model::walk::{Stop, Walk};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use testkit::seeds::seeds;
