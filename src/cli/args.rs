@@ -1,14 +1,13 @@
 //! The arguments of the command line. The doc comments here are the English `--help`; the Chinese is in `help.rs`.
 
+use super::fuzz::FuzzArgs;
 use super::help;
-use super::value::{
-    Seeds, parse_disk_fault, parse_format, parse_host, parse_lang, parse_load_factor, parse_seeds, parse_until, within,
-};
+use super::value::{Seeds, parse_format, parse_host, parse_lang, parse_load_factor, parse_seeds, parse_until, within};
 use crate::checks::linearizable::LIMIT_DEFAULT;
 use crate::histories::Object;
 use crate::session::export::Format;
 use crate::session::measurement::TRIALS_MAX;
-use crate::sim::{DiskFault, ENGINE_VERSION, Micros};
+use crate::sim::{ENGINE_VERSION, Micros};
 use clap::{Arg, CommandFactory, FromArgMatches, Parser, Subcommand};
 use std::ffi::OsString;
 use std::net::IpAddr;
@@ -203,41 +202,6 @@ pub(super) struct RunArgs {
     /// this, because it does not read values of the form [KEY VALUE].
     #[arg(long, value_name = "KEY", requires = "export")]
     pub key: Option<String>,
-    /// Print JSON.
-    #[arg(long)]
-    pub json: bool,
-}
-
-#[derive(clap::Args, Debug)]
-pub(super) struct FuzzArgs {
-    /// The lesson, or `all`.
-    pub lesson: String,
-    #[command(flatten)]
-    pub choices: Choices,
-    /// The range of seeds, including A but not B. Optional with a variant: the search then begins at 0,
-    /// and makes as many runs as the lesson allows for this variant.
-    #[arg(long, value_name = "A..B", allow_hyphen_values = true, value_parser = parse_seeds,
-          required_unless_present = "variant")]
-    pub seeds: Option<Seeds>,
-    /// Add disk faults: lies, loses and tears, or only the listed kinds, as in `--disk-faults=tears`. Lost writes can
-    /// break a correct protocol.
-    #[arg(long, value_name = "KINDS", num_args = 0..=1, require_equals = true, value_delimiter = ',',
-          default_missing_value = "lies,loses,tears", value_parser = parse_disk_fault)]
-    pub disk_faults: Vec<DiskFault>,
-    /// Hold or copy single messages, and deliver them just after a restart, a wipe or a change of leader. Clients crash
-    /// too, and each seed draws the parameters that you have not set. Only safety is checked.
-    #[arg(long, conflicts_with = "disk_faults")]
-    pub late_messages: bool,
-    /// Shrink the failing run, and print it as a script: fewer acts, fewer nodes, an earlier
-    /// violation.
-    #[arg(long, alias = "minimize")]
-    pub minimise: bool,
-    /// Continue after a violation, and print every seed that violates a property.
-    #[arg(long)]
-    pub keep_going: bool,
-    /// Stop after about this many seconds, and print the results so far.
-    #[arg(long, value_name = "S", value_parser = within::<u64>(0..=u64::MAX))]
-    pub max_seconds: Option<u64>,
     /// Print JSON.
     #[arg(long)]
     pub json: bool,

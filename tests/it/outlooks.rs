@@ -3,14 +3,18 @@
 //!
 //! The outlook has already been held against the kit's trial. This test shares nothing with that: it has its own judges,
 //! sends other requests at other times, plays for longer, and draws the optional settings too.
+//!
+//! A protocol that stalls would only make the trial withdraw the promise. So that must not happen under crashes that the
+//! lesson tolerates, and the share of withdrawn promises must not rise above the recorded one.
 
 use crate::free_play::{self, act, assert_contains_in_order, raft_with_leader, report_after, wait};
 use kit::session::{Narration, Operation, Outcome, ParamKind, Params, Progress, Returned, mean_latency};
 use netsplit::i18n::Lang;
 use netsplit::lessons::{self, Entry};
 use netsplit::session::Session;
-use netsplit::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, Random};
+use netsplit::sim::{Input, Latency, LinkChange, LinkTo, Micros, NodeFault, NodeId, Random, Target};
 use std::cell::Cell;
+use std::{env, fs};
 use testkit::seeds::seeds;
 
 const RUNS: u64 = 600;
@@ -19,6 +23,10 @@ const RUNS_MIN: u64 = 40;
 /// kit's trial lasts at most 24.
 const ROUNDS: u64 = 72;
 const STEPS_MAX: u32 = 20_000;
+/// One run in so many gets only crashes that its lesson tolerates.
+const CRASHES_EVERY: u64 = 5;
+/// For each lesson, how many promises the trial withdrew in the first `RUNS_MIN` runs, and how many were made.
+const SHARES: &str = "tests/it/withdrawn-promises.txt";
 
 /// What counts as progress in a lesson.
 struct Judge {
@@ -125,6 +133,50 @@ pub fn lasting_fault(run: &Session, random: &mut Random) -> Vec<Input> {
     }
 }
 
+/// The nodes that have crashed, if the run has had no other kind of fault.
+fn only_crashes(run: &Session) -> Option<Vec<NodeId>> {
+    let mut crashed = Vec::new();
+    for act in run.script().0 {
+        match act.input {
+            Input::Node(Target::Node(id), NodeFault::Crash) => crashed.push(id),
+            Input::Request(..) => {}
+            _ => return None,
+        }
+    }
+    Some(crashed)
+}
+
+/// The crash of one more node, if the lesson tolerates any.
+fn tolerated_crash(run: &Session, random: &mut Random) -> Vec<Input> {
+    let crashed = only_crashes(run).expect("the run gets no other fault");
+    let search = lessons::lasting_search(run.about());
+    let mut choices = Vec::from_iter(run.nodes().into_iter().map(|(id, ..)| id));
+    choices
+        .retain(|id| !crashed.contains(id) && search.tolerates_crashes(run.params(), &[&crashed[..], &[*id]].concat()));
+    let chosen = choices.get(random.below(choices.len() as u64) as usize);
+    Vec::from_iter(chosen.map(|id| Input::node(*id, NodeFault::Crash)))
+}
+
+fn has_only_tolerated_crashes(run: &Session) -> bool {
+    let Some(crashed) = only_crashes(run) else { return false };
+    lessons::lasting_search(run.about()).tolerates_crashes(run.params(), &crashed)
+}
+
+/// Whether some requests fail without any fault, while others still succeed. Under repair, modules fail by themselves.
+/// A saga is cancelled once the trial's transfers have emptied an account.
+fn is_unsteady_by_design(run: &mut Session, random: &mut Random) -> bool {
+    const REPAIR: i64 = 2;
+    const SAGA: i64 = 2;
+    let mode = match run.about().id {
+        "redundancy" => REPAIR,
+        "transactions" => SAGA,
+        _ => return false,
+    };
+    let (judge, first_record) = (judge(run).expect("both have a judge"), run.record_count());
+    run.params().get(run.param_specs(), "mode") == mode
+        && judge.first_success(run, first_record, ROUNDS, random).is_some()
+}
+
 /// The time for one round of requests: a pace, and some round trips over the slowest link.
 fn round_span(run: &Session) -> Micros {
     let delays = run.script().0.into_iter().filter_map(|entry| match entry.input {
@@ -160,11 +212,20 @@ fn with_options(entry: &Entry, algorithm: &Params, seed: u64) -> Params {
     params
 }
 
-/// Plays one run. Returns what its outlook stated, and a description of the run if that was untrue.
-fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
+/// What one run has shown.
+struct Played {
+    /// What the outlook stated after the trial.
+    progress: Progress,
+    is_withdrawn: bool,
+    /// A description of the run, if the statement was untrue, or a promise was withdrawn that the lesson must keep.
+    failure: Option<String>,
+}
+
+fn play(entry: &Entry, seed: u64) -> Played {
     let (algorithms, random) = (entry.algorithms(), &mut Random::stream(seed, 0));
     let mut run = open(entry, &with_options(entry, &algorithms[seed as usize % algorithms.len()], seed), seed);
     let (judge, pace) = (judge(&run), run.pace());
+    let fault = if Random::stream(seed, 2).below(CRASHES_EVERY) == 0 { tolerated_crash } else { lasting_fault };
     run.advance(pace + pace, STEPS_MAX);
     for _ in 0..=random.below(3) {
         judge
@@ -172,26 +233,91 @@ fn play(entry: &Entry, seed: u64) -> (Progress, Option<String>) {
             .filter(|_| !seed.is_multiple_of(4))
             .for_each(|judge| judge.send(&mut run, random.span(Micros(1), pace), random));
         // Some are refused, such as a second crash of one node.
-        lasting_fault(&run, random).into_iter().for_each(|input| _ = run.inject(input));
+        fault(&run, random).into_iter().for_each(|input| _ = run.inject(input));
     }
     run.advance(run.status().now + Micros(pace.0 * random.below(3)), STEPS_MAX);
-    let outlook = kit::session::outlook(&run, Lang::En).expect("every lesson has an outlook");
-    let (mut first_record, link, span) = (run.record_count(), run.link().unwrap(), round_span(&run));
-    let rounds = match outlook.progress {
+    check_outlook(&mut run, random)
+}
+
+fn check_outlook(run: &mut Session, random: &mut Random) -> Played {
+    let outlook = kit::session::outlook(run, Lang::En).expect("every lesson has an outlook");
+    let (mut first_record, link, span) = (run.record_count(), run.link().unwrap(), round_span(run));
+    let (id, progress) = (run.about().id, outlook.progress);
+    let rounds = match progress {
         Progress::Promised => ROUNDS,
         Progress::Denied => ROUNDS / 2,
-        _ => return (outlook.progress, None),
+        _ => {
+            let is_withdrawn = kit::session::is_promise_withdrawn(run);
+            let has_stalled = is_withdrawn && has_only_tolerated_crashes(run) && !is_unsteady_by_design(run, random);
+            let failure =
+                has_stalled.then(|| format!("{id} tolerates these crashes, but “{}”: {link}", outlook.sentence));
+            return Played { progress, is_withdrawn, failure };
+        }
     };
-    let judge = judge.expect("a lesson that states progress needs a judge");
+    let judge = judge(run).expect("a lesson that states progress needs a judge");
     if judge.event.is_some() {
         // An event does not say which request it serves, so the earlier ones get time to end.
         run.advance(run.status().now + span, STEPS_MAX);
         first_record = run.record_count();
     }
-    let success = judge.first_success(&mut run, first_record, rounds, random);
-    let is_true = success.is_some() == (outlook.progress == Progress::Promised);
-    let id = entry.about.id;
-    (outlook.progress, (!is_true).then(|| format!("{id} {seed}: “{}”, but {success:?}: {link}", outlook.sentence)))
+    let success = judge.first_success(run, first_record, rounds, random);
+    let is_true = success.is_some() == (progress == Progress::Promised);
+    let failure = (!is_true).then(|| format!("{id}: “{}”, but {success:?}: {link}", outlook.sentence));
+    Played { progress, is_withdrawn: false, failure }
+}
+
+/// How many of a lesson's promises the trial has withdrawn.
+#[derive(Copy, Clone)]
+struct Share {
+    withdrawn: usize,
+    made: usize,
+}
+
+impl Share {
+    fn of(runs: &[Played]) -> Self {
+        let withdrawn = runs.iter().filter(|it| it.is_withdrawn).count();
+        Self { withdrawn, made: withdrawn + runs.iter().filter(|it| it.progress == Progress::Promised).count() }
+    }
+
+    /// Reads the lesson's line, such as `raft 3 of 31`.
+    fn recorded(lines: &str, lesson: &str) -> Option<Self> {
+        let numbers = lines.lines().find_map(|line| line.strip_prefix(&format!("{lesson} ")))?;
+        let (withdrawn, made) = numbers.split_once(" of ").expect("a line has two numbers");
+        Some(Self { withdrawn: withdrawn.parse().unwrap(), made: made.parse().unwrap() })
+    }
+
+    fn exceeds(self, other: Self) -> bool {
+        self.withdrawn * other.made > other.withdrawn * self.made
+    }
+}
+
+/// Describes each share that exceeds the recorded one. With `NETSPLIT_WRITE`, records them instead.
+fn risen_shares(shares: &[(&str, Share)]) -> Vec<String> {
+    let line = |(lesson, share): &(&str, Share)| format!("{lesson} {} of {}", share.withdrawn, share.made);
+    if env::var_os("NETSPLIT_WRITE").is_some() {
+        let lines = shares.iter().filter(|(_, share)| share.made > 0).map(|it| line(it) + "\n");
+        fs::write(SHARES, String::from_iter(lines)).unwrap();
+    }
+    let lines = fs::read_to_string(SHARES).unwrap();
+    let has_risen =
+        |(lesson, share): &&(&str, Share)| Share::recorded(&lines, lesson).is_some_and(|it| share.exceeds(it));
+    let advice = "if that is meant, `NETSPLIT_WRITE=1 cargo test --test it outlooks::` records it";
+    let risen = shares.iter().filter(has_risen);
+    risen.map(|it| format!("{} promises were withdrawn, more than in {SHARES}; {advice}", line(it))).collect()
+}
+
+/// With so slow a network, Raft elects nobody, although its outlook promises that.
+#[test]
+fn a_withdrawn_promise_is_a_failure_only_under_tolerated_crashes() {
+    let check = |latency_ms: i64, fault: &str| {
+        let mut run = free_play::open("raft", &[("latency_ms", latency_ms)]);
+        act(&mut run, fault);
+        let played = check_outlook(&mut run, &mut Random::stream(1, 0));
+        (played.is_withdrawn, played.failure.is_some())
+    };
+    assert_eq!(check(12, "crash S1"), (false, false));
+    assert_eq!(check(1_000, "crash S1"), (true, true));
+    assert_eq!(check(1_000, "pause S1"), (true, false));
 }
 
 #[test]
@@ -288,10 +414,10 @@ fn a_trial_in_slices_promises_nothing_before_its_end_and_then_says_the_same() {
 
 #[test]
 fn every_promise_of_progress_is_kept_and_every_denial_holds() {
-    let mut untrue = Vec::new();
+    let (mut untrue, mut shares) = (Vec::new(), Vec::new());
     for entry in lessons::all() {
         let results = Vec::from_iter((0..seeds(RUNS).max(RUNS_MIN)).map(|seed| play(entry, seed)));
-        let has_statement = results.iter().any(|(progress, _)| *progress != Progress::Unstated);
+        let has_statement = results.iter().any(|it| it.progress != Progress::Unstated);
         // A judge that never sees success would accept every denial.
         let sees_success = |params: &Params| {
             let (mut run, random) = (open(entry, params, 1), &mut Random::stream(1, 0));
@@ -300,8 +426,10 @@ fn every_promise_of_progress_is_kept_and_every_denial_holds() {
         if has_statement != entry.algorithms().iter().any(sees_success) {
             untrue.push(format!("{} has a judge without statements, or the reverse", entry.about.id));
         }
-        untrue.extend(results.into_iter().filter_map(|(_, untrue)| untrue));
+        shares.push((entry.about.id, Share::of(&results[..RUNS_MIN as usize])));
+        untrue.extend(results.into_iter().filter_map(|it| it.failure));
     }
+    untrue.extend(risen_shares(&shares));
     assert!(untrue.is_empty(), "{}", untrue.join("\n"));
 }
 

@@ -18,9 +18,9 @@ use engine::checks::sometimes;
 use engine::checks::{Monitor, Watch};
 use engine::i18n::text;
 use engine::i18n::{Text, say};
-use engine::sim::{NodeId, Record, World};
+use engine::sim::{Micros, NodeId, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params};
+use kit::session::{Breakage, Claims, Lesson, Params, Tolerance};
 use kit::{bilingual, given, notes, running, settles, stateful_note_monitor};
 use litemap::LiteMap;
 
@@ -92,6 +92,10 @@ impl Claims for This {
             all.push(Watch::eventually("agreement", name, statement, settles(text, agree)));
         }
         all
+    }
+
+    fn tolerance(world: &World<Broadcast>, pace: Micros) -> Option<Tolerance<Broadcast>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 }
 

@@ -13,9 +13,9 @@ use crate::setup::BROKEN;
 use crate::words::number;
 use engine::checks::{Kind, Watch, sometimes};
 use engine::i18n::{Text, text};
-use engine::sim::{NodeId, Record, What, World};
+use engine::sim::{Micros, NodeId, Record, What, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{PropertyRow, given, notes, property, settles, stateful_monitor};
 use litemap::LiteMap;
 
@@ -74,6 +74,10 @@ impl Claims for This {
             all.push(property(AGREES, settles(agrees, |world| stale(world).is_none())));
         }
         all
+    }
+
+    fn tolerance(world: &World<LookAside>, pace: Micros) -> Option<Tolerance<LookAside>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 }
 

@@ -14,9 +14,9 @@ use engine::checks::Watch;
 use engine::checks::linearizable::Judged;
 use engine::explore::{Planned, random};
 use engine::i18n::Text;
-use engine::sim::{Random, Record, Writes};
+use engine::sim::{Micros, Random, Record, Writes};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{Setting, flight_scan, given, progress_monitor, stateful_monitor};
 
 // Rough rates for the limits on a run: how many items make one unit of work, or of weight in memory.
@@ -103,6 +103,10 @@ impl Claims for This {
     }
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Bank>>, limit: u64) -> Option<Judged> {
         Some(history::judge(records, limit))
+    }
+
+    fn tolerance(world: &Sim, _: Micros) -> Option<Tolerance<Bank>> {
+        Some(crate::tolerance::declared(world))
     }
 }
 

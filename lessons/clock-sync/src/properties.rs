@@ -8,9 +8,9 @@ use crate::protocol::ClockSync;
 use crate::setup::BROKEN;
 use engine::checks::{Kind, Watch, sometimes};
 use engine::i18n::{Text, text};
-use engine::sim::World;
+use engine::sim::{Micros, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, Lesson, Params, Service, Tolerance};
 use kit::{PropertyRow, answers, given, property, settles, stateful_monitor};
 
 #[rustfmt::skip]
@@ -78,6 +78,10 @@ impl Claims for This {
             all.push(property(ANSWERED, settles(is_done, |world| client(world).is_some_and(|it| it.queue.is_empty()))));
         }
         all
+    }
+
+    fn tolerance(world: &World<ClockSync>, _: Micros) -> Option<Tolerance<ClockSync>> {
+        Some(crate::tolerance::declared(world))
     }
 }
 

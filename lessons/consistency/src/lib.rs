@@ -12,6 +12,7 @@ mod setup;
 mod store;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

@@ -15,9 +15,9 @@ use engine::checks::linearizable::{Judged, Register, judged, recorded, register_
 use engine::checks::{Monitor, Signal, Watch};
 use engine::i18n::Text;
 use engine::protocols::register::Command;
-use engine::sim::{Record, RecordId, World};
+use engine::sim::{Micros, Record, RecordId, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{given, progress_monitor, stateful_note_monitor};
 
 /// The id, the name and the description of a property.
@@ -128,6 +128,10 @@ impl Claims for This {
     fn linearizable(records: &mut dyn Iterator<Item = &Record<Store>>, limit: u64) -> Option<Judged> {
         let asked = |request: &Request| Some(register_input(&command(*request)?));
         Some(judged(&Register::default(), &recorded(records, asked, register_output), limit))
+    }
+
+    fn tolerance(world: &World<Store>, pace: Micros) -> Option<Tolerance<Store>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 }
 

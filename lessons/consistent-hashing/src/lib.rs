@@ -21,6 +21,7 @@ mod rows;
 mod setup;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

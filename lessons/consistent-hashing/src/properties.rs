@@ -19,7 +19,7 @@ use engine::explore::random::Setting;
 use engine::i18n::{Text, text};
 use engine::sim::{Micros, NodeId, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{answers, find_in_notes, noted, progress_monitor, stateful_monitor, wiped};
 use readable::{Assumptions, Readable};
 
@@ -56,6 +56,9 @@ impl Claims for HashingLesson {
             _ => true,
         });
         all
+    }
+    fn tolerance(world: &World<Ch>, pace: Micros) -> Option<Tolerance<Ch>> {
+        Some(crate::tolerance::declared(world.protocol(), pace))
     }
     fn history_judge(_: &Params) -> Option<HistoryJudge<Ch>> {
         Some(HistoryJudge::new(writes::replaced_read).until(ends_fresh_reads))

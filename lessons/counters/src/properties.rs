@@ -27,7 +27,7 @@ use engine::i18n::{Text, text};
 use engine::protocols::register::Key;
 use engine::sim::{Input, MessageId, Micros, NodeFault, NodeId, Random, What};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Tolerance};
 use kit::{Setting, flight_scan, given, inputs, noted, stateful_monitor, wiped};
 use repeats::{Repeats, counted_again};
 
@@ -133,6 +133,10 @@ impl Claims for This {
             Reply::Value(value) => Told::Answer(Some(i128::from(*value))),
         };
         Some(judged(&Model::default(), &recorded(records, call, output), limit))
+    }
+
+    fn tolerance(world: &World, pace: Micros) -> Option<Tolerance<Counters>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 }
 

@@ -12,6 +12,7 @@ mod setup;
 mod state;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

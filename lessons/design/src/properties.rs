@@ -17,9 +17,9 @@ use crate::setup::{BROKEN, DRIFT_MAX_PPM, PARAMS};
 use crate::state::{self, ShopWorld};
 use engine::checks::{Monitor, Signal, Watch, sometimes};
 use engine::i18n::{Text, text};
-use engine::sim::{Input, Record, What};
+use engine::sim::{Input, Micros, Record, What};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service, Traffic};
+use kit::session::{Breakage, Claims, Lesson, Params, Service, Tolerance, Traffic};
 use kit::{Setting, data_loss, find_in_notes, given, notes, progress_monitor, settles, stateful_note_monitor};
 
 pub type Records<'a> = &'a [Record<Shop>];
@@ -41,6 +41,9 @@ impl Claims for This {
     /// With `strict`, the properties are demanded of designs that do not promise them.
     fn is_unsafe_on_purpose(params: &Params) -> bool {
         params.is_on(&PARAMS, "strict")
+    }
+    fn tolerance(world: &ShopWorld, _: Micros) -> Option<Tolerance<Shop>> {
+        Some(crate::tolerance::declared(&world.protocol().design))
     }
     fn properties(params: &Params) -> Vec<Watch<Shop>> {
         let (design, is_strict) = (Self::protocol(params).design, params.is_on(&PARAMS, "strict"));
@@ -246,7 +249,7 @@ fn one_primary() -> Watch<Shop> {
 }
 
 /// An endless queue can stay full for ever, and a worker without a timeout can wait for ever.
-fn can_recover(design: &Design) -> bool {
+pub fn can_recover(design: &Design) -> bool {
     design.is_queue_bounded && design.payment != Payment::Wait
 }
 

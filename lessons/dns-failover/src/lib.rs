@@ -16,6 +16,7 @@ mod story;
 mod tasks;
 #[cfg(test)]
 mod tests;
+mod tolerance;
 mod view;
 mod words;
 

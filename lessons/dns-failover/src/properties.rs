@@ -12,7 +12,7 @@ use engine::explore::{Planned, random};
 use engine::i18n::Text;
 use engine::sim::{Input, Micros, NodeFault, Random, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, Lesson, Params, Service, Tolerance};
 use kit::{Setting, event_monitor, given, on_note, progress_monitor, stateful_monitor};
 
 impl Claims for This {
@@ -61,6 +61,10 @@ impl Claims for This {
             input: Input::node(user, NodeFault::Crash),
             undo_after: Some(random.span(Micros::ZERO, setting.faults_for - at)),
         }]
+    }
+
+    fn tolerance(world: &World<Dns>, _: Micros) -> Option<Tolerance<Dns>> {
+        Some(crate::tolerance::declared(world))
     }
 }
 

@@ -10,6 +10,7 @@ mod schedule;
 mod setup;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

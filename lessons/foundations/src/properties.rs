@@ -4,13 +4,14 @@ use crate::FoundationsLesson as This;
 use crate::decisions::{disagreement, have_all_decided, name};
 use crate::protocol::{Consensus, NODES, Note, Request};
 use crate::setup::BROKEN;
+use crate::tolerance;
 use engine::checks::{Watch, sometimes};
 use engine::explore::Planned;
 use engine::explore::random::Setting;
 use engine::i18n::{Text, text};
 use engine::sim::{Input, Micros, NodeFault, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Params};
+use kit::session::{Breakage, Claims, Params, Tolerance};
 use kit::{ask, find_in_notes, given, quiet_after, settles};
 
 type Step<'a> = &'a [Record<Consensus>];
@@ -56,6 +57,10 @@ impl Claims for This {
             settles(Text::new("Every running node has decided.", "每个运行中的节点都已做出决定。"), have_all_decided),
         );
         vec![agreement.unless(sometimes(guess)).regardless(sometimes(differing_decisions)), validity, termination]
+    }
+
+    fn tolerance(world: &World<Consensus>, pace: Micros) -> Option<Tolerance<Consensus>> {
+        Some(tolerance::declared(world, pace))
     }
 
     /// The nodes decide once, within a few delays. So a node begins at once, and cuts and crashes follow closely.

@@ -14,6 +14,7 @@ mod story;
 mod tasks;
 #[cfg(test)]
 mod tests;
+mod tolerance;
 mod view;
 mod words;
 

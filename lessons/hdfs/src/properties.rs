@@ -23,7 +23,7 @@ use engine::explore::random::Setting;
 use engine::i18n::{Text, text};
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId, Random, RecordId, What};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Tolerance};
 use kit::{answers, event_monitor, find_in_notes, given, notes, on_note, runs_at_full_speed, sent, stateful_monitor};
 
 /// A monitor that hits with this text when `is` holds. It takes a function pointer, so that all uses share their code.
@@ -67,6 +67,10 @@ impl Claims for This {
         let crash = |id| Planned { at, input: Input::node(id, NodeFault::Crash), undo_after };
         let nodes = hdfs.data_nodes().only(&|id| rack == hdfs.rack(id).into());
         nodes.map(crash).collect()
+    }
+
+    fn tolerance(world: &Cluster, pace: Micros) -> Option<Tolerance<Hdfs>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 
     fn history_judge(_: &Params) -> Option<HistoryJudge<Hdfs>> {

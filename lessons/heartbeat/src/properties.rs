@@ -28,7 +28,7 @@ use engine::i18n::{Text, text};
 use engine::protocols::variants::Variants;
 use engine::sim::{Input, Latency, LinkChange, LinkSettings, LinkTo, Micros, NodeId, Power, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params};
+use kit::session::{Breakage, Claims, Lesson, Params, Tolerance};
 use kit::{Setting, find_in_notes, flight_scan, given, is_down, lasting, progress_monitor};
 
 impl Claims for HeartbeatLesson {
@@ -77,6 +77,10 @@ impl Claims for HeartbeatLesson {
             input: Input::Link(link, LinkChange::Latency(Latency::Fixed(delay))),
             undo_after: Some(random.span(Micros::ZERO, setting.faults_for - at)),
         }]
+    }
+
+    fn tolerance(world: &World<Self::P>, pace: Micros) -> Option<Tolerance<Self::P>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 
     fn properties(params: &Params) -> Vec<Watch<Heartbeat>> {

@@ -16,9 +16,10 @@ use crate::setup::BROKEN;
 use crate::words::names;
 use engine::checks::{Kind, Verdict, Watch, sometimes};
 use engine::i18n::{Lang, Text, text};
+use engine::sim::Micros;
 use kit::scene::Lamp;
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{PropertyRow, given, property, settles, stateful_monitor};
 
 // The indexes of the lamps, and of the rows of `GUARANTEES` and `ANOMALIES`.
@@ -92,6 +93,10 @@ impl Claims for This {
         all.push(property(ANSWERED, settles(Text::new("No request is open.", "没有未答复的请求。"), is_settled)));
         all.extend(watches(ANOMALIES, reads_dirty));
         all
+    }
+
+    fn tolerance(world: &World, pace: Micros) -> Option<Tolerance<Isolation>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 }
 

@@ -17,9 +17,9 @@ use super::setup::{BROKEN, has_checks};
 use crate::protocol::{Balancing, Check, Note};
 use engine::checks::{Monitor, Watch, sometimes};
 use engine::i18n::{Text, text};
-use engine::sim::World;
+use engine::sim::{Micros, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, Lesson, Params, Service, Tolerance};
 use kit::{Setting, event_monitor, given, noted, stateful_monitor};
 
 impl Claims for This {
@@ -63,6 +63,10 @@ impl Claims for This {
             all.push(turns_property());
         }
         all
+    }
+
+    fn tolerance(world: &World<Balancing>, _: Micros) -> Option<Tolerance<Balancing>> {
+        Some(crate::tolerance::declared(world))
     }
 }
 

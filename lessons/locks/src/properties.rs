@@ -11,9 +11,9 @@ use crate::protocol::{Fence, Locks, Mode, Reply, Request};
 use engine::checks::linearizable::{Judged, Told, counter, recorded};
 use engine::checks::{Monitor, Watch, sometimes};
 use engine::i18n::Text;
-use engine::sim::{Record, World};
+use engine::sim::{Micros, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{given, stateful_monitor};
 use monitors::{
     Freed, Served, exclusion, herd, lost_update, missing_update, out_of_turn, reissued_token, replaced_holder_refused,
@@ -49,6 +49,9 @@ impl Claims for This {
         given!["mode" = "redlock", "fence" = "stamp", "ttl_ms" = 1_000, "restart_delay_ms" = 1_000],
     ];
 
+    fn tolerance(world: &World<Locks>, _: Micros) -> Option<Tolerance<Locks>> {
+        Some(crate::tolerance::declared(world.protocol()))
+    }
     fn properties(params: &Params) -> Vec<Watch<Locks>> {
         let Locks { mode, fence, herd, .. } = Self::protocol(params);
         let mut all = safety();

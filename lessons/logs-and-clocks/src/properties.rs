@@ -17,9 +17,9 @@ use crate::protocol::{Clocks, Entry, Event, Message, Note};
 use claims::WhileIntact;
 use engine::checks::{Watch, sometimes};
 use engine::i18n::{Text, text};
-use engine::sim::{NodeId, Power, Record, World};
+use engine::sim::{Micros, NodeId, Power, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params};
+use kit::session::{Breakage, Claims, Lesson, Params, Tolerance};
 use kit::{Setting, find_in_notes, flight_scan, given, noted, notes, progress_monitor, stateful_monitor};
 
 /// Copying an entry counts as this many times the work of reading one.
@@ -62,6 +62,10 @@ impl Claims for ClocksLesson {
 
     fn properties(params: &Params) -> Vec<Watch<Clocks>> {
         properties(&Self::protocol(params))
+    }
+
+    fn tolerance(world: &World<Clocks>, pace: Micros) -> Option<Tolerance<Clocks>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 }
 

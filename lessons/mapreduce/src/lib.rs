@@ -7,6 +7,7 @@ pub mod protocol;
 mod setup;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

@@ -11,7 +11,7 @@ use engine::explore::random::Setting;
 use engine::i18n::{Text, say, text};
 use engine::sim::{Micros, NodeId, Random, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params};
+use kit::session::{Breakage, Claims, Lesson, Params, Tolerance};
 use kit::{PropertyRow, ask, bilingual, given, property, settles, wiped};
 
 #[rustfmt::skip]
@@ -60,6 +60,10 @@ impl Claims for This {
             plan.extend(wiped(NodeId(W1.0 + random.below(protocol.workers.into()) as u16), at));
         }
         plan
+    }
+
+    fn tolerance(world: &World<MapReduce>, pace: Micros) -> Option<Tolerance<MapReduce>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 }
 

@@ -13,6 +13,7 @@ pub mod protocol;
 mod setup;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

@@ -10,9 +10,9 @@ use crate::protocol::{MessageLog, Note};
 use crate::setup::BROKEN;
 use engine::checks::{Kind, Watch, sometimes};
 use engine::i18n::{Text, text};
-use engine::sim::{NodeId, What};
+use engine::sim::{Micros, NodeId, What};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Params, Service};
+use kit::session::{Breakage, Claims, Params, Service, Tolerance};
 use kit::{
     PropertyRow, add_once, data_loss, find_in_notes, given, is_down, notes, property, settles, stateful_monitor,
 };
@@ -46,6 +46,10 @@ impl Claims for This {
     const REQUEST_BYTES: usize = 128;
     const SAFE_OPTIONS: &'static [&'static [(&'static str, i64)]] =
         &[given!["min_insync" = 1, "consumers" = 2], given!["brokers" = 2, "min_insync" = 3]];
+
+    fn tolerance(world: &World, pace: Micros) -> Option<Tolerance<MessageLog>> {
+        Some(crate::tolerance::declared(world.protocol(), pace))
+    }
 
     fn properties(_: &Params) -> Vec<Watch<MessageLog>> {
         let settled = Text::new(

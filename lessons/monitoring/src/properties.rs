@@ -20,7 +20,7 @@ use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
 use engine::sim::{LinkSettings, Micros, Random, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params};
+use kit::session::{Breakage, Claims, Lesson, Params, Tolerance};
 use kit::{Setting, event_monitor, flight_scan, given};
 
 impl Claims for MonitoringLesson {
@@ -57,6 +57,10 @@ impl Claims for MonitoringLesson {
     /// The users' entry or the operator crashes, and comes back.
     fn further_faults(_: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         kit::client_crash(setting, random)
+    }
+
+    fn tolerance(world: &World<Self::P>, pace: Micros) -> Option<Tolerance<Self::P>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 
     fn properties(params: &Params) -> Vec<Watch<Monitoring>> {

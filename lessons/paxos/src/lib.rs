@@ -17,6 +17,7 @@ mod rows;
 mod setup;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

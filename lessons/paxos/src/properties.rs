@@ -14,9 +14,9 @@ use engine::checks::linearizable::{Judged, Register, Told, judged, recorded, reg
 use engine::checks::{Watch, sometimes};
 use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
-use engine::sim::{NodeId, Random, Record, What, World};
+use engine::sim::{Micros, NodeId, Random, Record, What, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Params, Service, Tolerance};
 use kit::{find_in_notes, flight_scan, progress_monitor};
 
 impl Claims for PaxosLesson {
@@ -41,6 +41,10 @@ impl Claims for PaxosLesson {
     /// One plan in four has torn writes.
     fn further_faults(_: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         kit::torn_writes(setting, random, false)
+    }
+
+    fn tolerance(world: &World<Paxos>, pace: Micros) -> Option<Tolerance<Paxos>> {
+        Some(crate::tolerance::declared(world.protocol(), pace))
     }
 
     fn properties(params: &Params) -> Vec<Watch<Paxos>> {

@@ -11,6 +11,7 @@ mod replicas;
 mod setup;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

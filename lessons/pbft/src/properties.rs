@@ -15,7 +15,7 @@ use engine::explore::random::Setting;
 use engine::i18n::{Text, say, text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Random, Record, What, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params};
+use kit::session::{Breakage, Claims, Lesson, Params, Tolerance};
 use kit::{
     PropertyRow, add_once, answers, ask, bilingual, data_loss, given, join_with, notes, property, settles,
     stateful_monitor,
@@ -57,6 +57,10 @@ impl Claims for This {
             property(ANSWERED, settles(Text::new("The client has a result.", "客户端有了结果。"), has_result))
                 .unless(stateful_monitor(too_many_faulty)),
         ]
+    }
+
+    fn tolerance(world: &World<Pbft>, pace: Micros) -> Option<Tolerance<Pbft>> {
+        Some(crate::tolerance::declared(world.protocol(), pace))
     }
 
     /// The one decision is made within a few messages of the request, so these faults are there from the start: a lie,

@@ -11,9 +11,11 @@ pub mod protocol;
 mod setup;
 mod store;
 mod story;
+mod stuck;
 mod tasks;
 #[cfg(test)]
 mod tests;
+mod tolerance;
 mod view;
 mod words;
 

@@ -17,13 +17,13 @@ use kit::session::{Outlook, Picture};
 use kit::{can_deliver, can_talk, is_awake};
 
 /// Whether a server has lost the disk with which it joined the view.
-fn is_wiped(world: &World<Store>, book: &Book, id: NodeId) -> bool {
+pub fn is_wiped(world: &World<Store>, book: &Book, id: NodeId) -> bool {
     let had_log = book.confirmed && book.view.place(id).is_some();
     disk(world, id).is_some_and(|disk| disk.is_new || (had_log && disk.sync == 0))
 }
 
 /// The first server of the view that cannot get records confirmed, and the one that it waits for.
-fn blocked_hop(world: &World<Store>, book: &Book) -> Option<(NodeId, NodeId)> {
+pub fn blocked_hop(world: &World<Store>, book: &Book) -> Option<(NodeId, NodeId)> {
     book.view.members.iter().find_map(|from| {
         let mut downstream = world.protocol().server.below(&book.view, *from).into_iter();
         Some((*from, downstream.find(|to| !can_talk(world, *from, *to) || is_wiped(world, book, *to))?))

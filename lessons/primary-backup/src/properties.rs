@@ -13,8 +13,8 @@ use super::setup::BROKEN;
 use super::store::{book, disk, find_server_note, server_notes};
 use crate::protocol::{Mode, Note, Store, Wait};
 use claims::{ALL_ANSWERED, ONLY_REPLICATED, drifts_too_far, lost_regardless, too_much_lost, views_lost};
-pub use claims::{Kept, lost};
-use claims::{confirmed_lost, failed_over, log_is_gone, prefix, stale_read, succession, two_histories};
+pub use claims::{Kept, log_is_gone, lost};
+use claims::{confirmed_lost, failed_over, prefix, stale_read, succession, two_histories};
 use claims::{confirmed_lost_regardless, numbers_lost, wait_cut_short};
 use engine::checks::linearizable::{Judged, judged_register};
 use engine::checks::{Watch, sometimes};
@@ -23,7 +23,7 @@ use engine::explore::random::Setting;
 use engine::i18n::{Text, text};
 use engine::sim::{Micros, NodeId, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{given, progress_monitor, quiet_after, stateful_monitor, wiped};
 
 impl Claims for This {
@@ -63,6 +63,10 @@ impl Claims for This {
         let server = Self::protocol(params).server;
         server.forgets_view || (server.mode == Mode::Chain && server.wait != Wait::All)
     }
+    fn tolerance(world: &World<Self::P>, pace: Micros) -> Option<Tolerance<Self::P>> {
+        Some(crate::tolerance::declared(world, pace))
+    }
+
     fn properties(params: &Params) -> Vec<Watch<Store>> {
         let waits_for_all = Self::protocol(params).server.wait == Wait::All;
         let mut all = properties();

@@ -27,7 +27,7 @@ use engine::i18n::{Text, text};
 use engine::protocols::register::Key;
 use engine::sim::{Micros, Power, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{answers, find_in_notes, given, joined, noted, progress_monitor, stateful_monitor};
 
 impl Claims for This {
@@ -65,6 +65,9 @@ impl Claims for This {
     }
     fn properties(params: &Params) -> Vec<Watch<Quorums>> {
         properties(&Self::protocol(params))
+    }
+    fn tolerance(world: &World<Quorums>, pace: Micros) -> Option<Tolerance<Quorums>> {
+        Some(crate::tolerance::declared(world.protocol(), pace))
     }
     fn history_judge(params: &Params) -> Option<HistoryJudge<Quorums>> {
         let judge = HistoryJudge::new(history::missed_write).until(limits::is_risky_loss);

@@ -18,9 +18,9 @@ use engine::checks::linearizable::{Judged, judged_register};
 use engine::checks::{Watch, sometimes};
 use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
-use engine::sim::{NodeId, Random, Record, World};
+use engine::sim::{Micros, NodeId, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 use kit::{Setting, find_in_notes, given, progress_monitor};
 use reads::FreshReads;
 use rounds::RoundsAnswered;
@@ -75,6 +75,10 @@ impl Claims for RaftLesson {
     fn further_faults(_: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         let on_clients = false;
         kit::torn_writes(setting, random, on_clients)
+    }
+
+    fn tolerance(world: &World<Raft>, pace: Micros) -> Option<Tolerance<Raft>> {
+        Some(crate::tolerance::declared(world.protocol(), pace))
     }
 
     fn needs_late_messages(params: &Params) -> bool {

@@ -15,6 +15,7 @@ mod story;
 mod tasks;
 #[cfg(test)]
 mod tests;
+mod tolerance;
 mod trials;
 mod view;
 mod words;

@@ -20,7 +20,7 @@ use engine::explore::{Planned, random};
 use engine::i18n::Text;
 use engine::sim::{Micros, Random, What};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service, Traffic};
+use kit::session::{Breakage, Claims, Lesson, Params, Service, Tolerance, Traffic};
 use kit::{Setting, ask, event_monitor, flight_scan, given, noted, on_note, progress_monitor, stateful_monitor};
 
 /// A search waits only for some minutes. So recovery is claimed only if repairing all modules, one after another, takes
@@ -88,6 +88,10 @@ impl Claims for This {
             _ => return Vec::new(),
         };
         vec![Planned::once(random.span(Micros::ZERO, setting.faults_for), input)]
+    }
+
+    fn tolerance(world: &Plant, _: Micros) -> Option<Tolerance<Redundancy>> {
+        Some(crate::tolerance::declared(world))
     }
 }
 

@@ -16,6 +16,7 @@ mod setup;
 mod spans;
 mod story;
 mod tasks;
+mod tolerance;
 mod view;
 mod words;
 

@@ -19,7 +19,7 @@ use engine::explore::{Planned, random::Setting};
 use engine::i18n::Text;
 use engine::sim::{Micros, Random, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, Lesson, Params, Service, Tolerance};
 use kit::{noted, stateful_monitor};
 use payments::Payments;
 
@@ -37,6 +37,10 @@ impl Claims for RetryLesson {
     /// One client crashes, and must not use its keys again when it is back.
     fn further_faults(_: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         kit::client_crash(setting, random)
+    }
+
+    fn tolerance(world: &World<Retry>, pace: Micros) -> Option<Tolerance<Retry>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 
     /// A key must be kept for as long as a copy of its request can come, and random runs last minutes.

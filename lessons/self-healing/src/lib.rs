@@ -13,6 +13,7 @@ mod story;
 mod tasks;
 #[cfg(test)]
 mod tests;
+mod tolerance;
 mod trials;
 mod view;
 mod words;

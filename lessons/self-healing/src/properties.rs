@@ -9,9 +9,9 @@ use super::setup::BROKEN;
 use crate::protocol::{HOSTS, Healing, Mode, Request, STORE};
 use engine::checks::Watch;
 use engine::explore::{Planned, random};
-use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
+use engine::sim::{Input, Micros, NodeFault, NodeId, Random, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params};
+use kit::session::{Breakage, Claims, Lesson, Params, Tolerance};
 use kit::{Setting, ask, given};
 
 impl Claims for This {
@@ -42,6 +42,10 @@ impl Claims for This {
         given!["mode" = "probes", "max_starting" = 2, "lanes" = 2, "threshold" = 1, "jitter" = "off", "reset_s" = 2],
         given!["mode" = "reconcile", "force" = "on"],
     ];
+
+    fn tolerance(world: &World<Self::P>, pace: Micros) -> Option<Tolerance<Self::P>> {
+        Some(crate::tolerance::declared(world, pace))
+    }
 
     fn properties(params: &Params) -> Vec<Watch<Healing>> {
         let healing = Self::protocol(params);

@@ -14,9 +14,9 @@ use engine::checks::linearizable::{Judged, judged_register};
 use engine::checks::{Monitor, Signal, Watch, sometimes};
 use engine::i18n::{Text, text};
 use engine::protocols::register::{Command, Key, Value};
-use engine::sim::{NodeId, Record, RecordId, What, World};
+use engine::sim::{Micros, NodeId, Record, RecordId, What, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Params, Picture, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Params, Picture, Service, Tolerance};
 use kit::{find_in_notes, given, sent, stateful_monitor};
 use litemap::LiteMap;
 
@@ -75,6 +75,9 @@ impl Claims for This {
                 "最后一次故障之后，只要在放弃之前收到足够多服务器的应答，每个等待中的客户端都会完成操作。",
             ), Ends::default()),
         ]
+    }
+    fn tolerance(world: &World<Abd>, pace: Micros) -> Option<Tolerance<Abd>> {
+        Some(crate::tolerance::declared(world.protocol(), pace))
     }
     fn history_judge(_: &Params) -> Option<HistoryJudge<Abd>> {
         Some(HistoryJudge::linearizable::<Self>())

@@ -17,9 +17,9 @@ use claims::{
 };
 use engine::checks::{Watch, sometimes};
 use engine::i18n::Text;
-use engine::sim::{Record, What, World};
+use engine::sim::{Micros, Record, What, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Lesson, Params, Service, Traffic};
+use kit::session::{Breakage, Claims, Lesson, Params, Service, Tolerance, Traffic};
 use kit::{
     Setting, event_monitor, flight_scan, given, noted, progress_monitor, sent, stateful_monitor, stateful_note_monitor,
 };
@@ -65,6 +65,10 @@ impl Claims for TracingLesson {
             _ => true,
         });
         all
+    }
+
+    fn tolerance(world: &World<Tracing>, _: Micros) -> Option<Tolerance<Tracing>> {
+        Some(crate::tolerance::declared(world))
     }
 }
 

@@ -19,6 +19,7 @@ mod story;
 mod tasks;
 #[cfg(test)]
 mod tests;
+mod tolerance;
 mod transfers;
 mod view;
 mod words;

@@ -32,7 +32,7 @@ use engine::explore::{Planned, random};
 use engine::i18n::{Text, text};
 use engine::sim::{Input, LossReason, MessageFault, Micros, NodeId, Power, Random, What};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Picture};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Picture, Tolerance};
 use kit::{data_loss, find_in_notes, given, notes, progress_monitor, stateful_monitor};
 use litemap::LiteMap;
 
@@ -62,6 +62,10 @@ impl Claims for This {
     fn further_faults(_: &Params, setting: &random::Setting, random: &mut Random) -> Vec<Planned> {
         let on_clients = true;
         kit::torn_writes(setting, random, on_clients)
+    }
+
+    fn tolerance(world: &World, pace: Micros) -> Option<Tolerance<Transactions>> {
+        Some(crate::tolerance::declared(world, pace))
     }
 
     fn properties(params: &Params) -> Vec<Watch<Transactions>> {

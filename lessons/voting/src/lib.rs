@@ -22,6 +22,7 @@ mod story;
 mod tasks;
 #[cfg(test)]
 mod tests;
+mod tolerance;
 mod trial;
 mod view;
 mod words;

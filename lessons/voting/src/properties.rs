@@ -11,7 +11,7 @@ use engine::explore::Planned;
 use engine::explore::random::Setting;
 use engine::sim::{Input, Micros, NodeFault, NodeId, Random};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service};
+use kit::session::{Breakage, Claims, HistoryJudge, Lesson, Params, Service, Tolerance};
 
 /// Whether a monitor notices that a client which has lost data reuses the numbers of its requests. Tasks ignore that,
 /// as earlier releases did, so that no mark changes.
@@ -75,6 +75,9 @@ impl Claims for VotingLesson {
             }
         }
         acts
+    }
+    fn tolerance(world: &World, pace: Micros) -> Option<Tolerance<Voting>> {
+        Some(crate::tolerance::declared(world, pace))
     }
     fn history_judge(params: &Params) -> Option<HistoryJudge<Voting>> {
         match Self::protocol(params) {

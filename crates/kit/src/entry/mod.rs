@@ -313,6 +313,10 @@ macro_rules! lesson {
         #[cfg(not(any(test, target_arch = "wasm32")))]
         pub static LATE_SEARCH: $crate::session::LateSearch = $crate::session::LateSearch::of::<$lesson>();
 
+        /// Its search with lasting faults.
+        #[cfg(not(any(test, target_arch = "wasm32")))]
+        pub static LASTING_SEARCH: $crate::session::LastingSearch = $crate::session::LastingSearch::of::<$lesson>();
+
         /// The lesson's complete table of functions.
         #[cfg(not(test))]
         pub static ENTRY: $crate::entry::Entry =

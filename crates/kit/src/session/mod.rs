@@ -62,6 +62,7 @@ pub use lesson::samples::{Past, Sample, Sampling};
 pub use lesson::service::{ReadTraffic, Service, Traffic};
 pub use lesson::spans::{ReadSpans, SpanEnd, SpanKey, Spans};
 pub use lesson::story;
+pub use lesson::tolerance::{Allowed, EACH_REQUEST, Faulty, Lasting, LastingFaults, Tolerance};
 pub use lesson::traits::{
     Claims, Lesson, MessageOf, NoteOf, Picture, ReadHistory, ReplyOf, RequestOf, Taught, Teaching, TimerOf, Wording,
 };
@@ -71,7 +72,7 @@ pub use narration::lines::Line as AccountLine;
 pub use narration::reasons::reasons;
 pub use narration::report::{Consequence, Narration, Report};
 pub use narration::sentences::event_sentence;
-pub use narration::tried_outlook::outlook;
+pub use narration::tried_outlook::{is_promise_withdrawn, outlook};
 pub use play::in_flight::{FlightRow, in_flight};
 pub use play::log_reader::{LogReader, LogTable};
 pub use play::node_table::{NodeRow, TableView};
@@ -94,6 +95,7 @@ pub use search::explore::explore_on;
 pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link};
 pub use search::failure_search::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};
 pub use search::fuzz::{FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, minimise};
+pub use search::lasting::LastingSearch;
 #[cfg(not(target_arch = "wasm32"))]
 pub use search::late::LateSearch;
 pub use search::linearity::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged, linearity};

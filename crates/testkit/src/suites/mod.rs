@@ -24,6 +24,8 @@ mod evidence;
 #[cfg(not(target_arch = "wasm32"))]
 mod flights;
 #[cfg(not(target_arch = "wasm32"))]
+pub mod lasting;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod late;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod legend;
@@ -81,6 +83,11 @@ macro_rules! lesson_tests {
         #[test]
         fn every_variant_is_found_within_its_runs_and_made_small_also_by_the_page() {
             $crate::suites::broken::every_variant_is_found(&TESTED, $lesson::HUNTER);
+        }
+        #[cfg(not(target_arch = "wasm32"))]
+        #[test]
+        fn lasting_faults_break_no_promise() {
+            $crate::suites::lasting::lasting_faults_break_no_promise(&TESTED, &$lesson::LASTING_SEARCH);
         }
         #[cfg(not(target_arch = "wasm32"))]
         $crate::lesson_tests! { @

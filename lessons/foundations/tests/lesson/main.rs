@@ -1,9 +1,11 @@
 //! The tests that every lesson passes, and this lesson's known answers.
 #![cfg(not(target_arch = "wasm32"))]
 
+use engine::checks::{Verdict, Watch};
 use engine::i18n::Lang;
 use engine::sim::{NodeId, What};
 use kit::given;
+use kit::session::Claims;
 use lesson_foundations::FoundationsLesson as This;
 use lesson_foundations::protocol::Note;
 
@@ -57,6 +59,20 @@ fn one_slow_link_stops_the_rounds_unless_ties_are_tossed() {
 fn a_node_that_missed_everything_learns_the_decision() {
     let script = "1ms crash N3; 2ms request N1 begin; 5s restart N3; 7s end";
     assert_eq!(decisions(given!["mode" = "rounds", "tie" = "zero"], script), [Some(0); 3]);
+}
+
+/// No variant invents a value, so the monitors are shown the decisions of a run that had other starting values.
+#[test]
+fn a_decision_that_no_node_started_with_breaks_validity() {
+    let deciding_zero = testkit::played::<This>(given!["values" = "0-0-0"], 1, "1ms request N1 begin; 2s end");
+    let violated = |settings: &[kit::Setting]| {
+        let start = testkit::played::<This>(settings, 1, "1ms end");
+        let mut watches = This::properties(start.run.params());
+        Watch::observe_all(&mut watches, &start.world, &deciding_zero.records);
+        testkit::ids(&watches, |verdict| matches!(verdict, Verdict::Violated(..)))
+    };
+    assert_eq!(violated(given!["values" = "1-1-1"]), ["validity"]);
+    assert!(violated(given!["values" = "0-1-1"]).is_empty());
 }
 
 #[test]

@@ -18,5 +18,6 @@ pub(super) mod samples;
 pub(super) mod service;
 pub(super) mod spans;
 pub mod story;
+pub(super) mod tolerance;
 pub(super) mod traits;
 pub(super) mod trial;

@@ -42,7 +42,7 @@ pub type ReadTraffic<P> = fn(&World<P>, &[Record<P>]) -> Option<Traffic>;
 /// An *eventually* that promises service or an answer. It is not witnessed while somebody has waited for more than three
 /// times [`super::traits::Lesson::pace`], or while the latest requests fail.
 pub struct Service<P: Protocol> {
-    property: &'static str,
+    pub(crate) property: &'static str,
     covers: fn(&P::Request) -> bool,
     is_failure: fn(&P::Reply) -> bool,
     traffic: Option<ReadTraffic<P>>,

@@ -19,6 +19,7 @@ use super::samples::{Past, Sampling};
 use super::service::Service;
 use super::spans::ReadSpans;
 use super::story::Script;
+use super::tolerance::Tolerance;
 use super::trial::TrialRequest;
 use crate::scene::{
     Capsule, Chart, Fact, Glance, Glyph, Lamp, NodeKind, NodeTable, Operation, Pictogram, SceneSet, Site, Subject, Zone,
@@ -380,6 +381,12 @@ pub trait Claims: Lesson {
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         let _ = (params, setting, random);
         Vec::new()
+    }
+    /// The faults that it survives even if they never end. Declare at least those that the lesson's text names. The
+    /// nodes of `world` have not started, and `pace` is that of [`Lesson::pace`].
+    fn tolerance(world: &World<Self::P>, pace: Micros) -> Option<Tolerance<Self::P>> {
+        let _ = (world, pace);
+        None
     }
     /// Whether every random plan has late messages, because the variant in these parameters shows only with them.
     fn needs_late_messages(params: &Params) -> bool {

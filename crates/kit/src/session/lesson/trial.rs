@@ -1,8 +1,9 @@
 //! The request with which free play tests, on a copy of the run, whether a lesson's system still serves its clients.
 
 use super::playground::Played;
+use super::traits::Taught;
 use engine::i18n::{Lang, Text};
-use engine::sim::{NodeId, Protocol, Record, World};
+use engine::sim::{NodeId, Payload, Protocol, Record, World};
 
 const SUCCEEDS: Text = Text::new("succeeds", "成功");
 
@@ -58,5 +59,21 @@ impl<P: Protocol> TrialRequest<P> {
     /// Reads from a copy in which no request succeeded what stood in the way, as whole sentences.
     pub fn explained_by(self, obstacle: ReadObstacle<P>) -> Self {
         Self { obstacle: Some(obstacle), ..self }
+    }
+
+    /// The requests that can be tried in this world, each with its client.
+    pub(crate) fn among<L: Taught<P = P>>(&self, world: &World<P>) -> Vec<(NodeId, Payload)> {
+        let mut found = Vec::new();
+        for (node, request) in &L::requests(world) {
+            if (self.is_request)(request) && !L::is_setting(request) {
+                found.push((*node, Payload::of(request)));
+            }
+        }
+        match self.is_sender.zip(found.first()) {
+            Some((is_sender, (_, first))) => {
+                world.ids().filter(|id| is_sender(world, *id)).map(|id| (id, first.clone())).collect()
+            }
+            None => found,
+        }
     }
 }

@@ -161,3 +161,13 @@ pub fn outlook(run: &Session, lang: Lang) -> Option<Outlook> {
     trials.work(run, &|| false);
     trials.outlook(run, lang)
 }
+
+/// Whether the lesson's outlook promises progress that the trial does not bear out.
+pub fn is_promise_withdrawn(run: &Session) -> bool {
+    if run.state.world.outlook(Lang::En).is_none_or(|it| it.progress != Progress::Promised) {
+        return false;
+    }
+    let mut trials = Trials::default();
+    trials.work(run, &|| false);
+    !trials.bears_out(run, Progress::Promised)
+}

@@ -6,6 +6,7 @@ use super::start::{NOT_BOOTED, Start};
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::params::{ParamError, Params};
 use crate::session::lesson::traits::Taught;
+use engine::explore::Act;
 use engine::i18n::Text;
 use engine::internal::attempt::{Attempt, Broken};
 use engine::internal::shrink::Effort;
@@ -18,6 +19,8 @@ pub struct FuzzOutcome {
     pub seed: u64,
     /// How many steps it took.
     pub steps: u32,
+    /// Its faults and requests.
+    pub acts: Vec<Act>,
     /// The first property that was violated, at which the run stopped.
     pub violation: Option<FuzzViolation>,
     /// The properties that were not claimed at its end, because its faults broke their assumptions.
@@ -62,11 +65,12 @@ pub(super) fn outcome(start: &Start, attempt: Attempt) -> FuzzOutcome {
         seed: start.seed,
         steps: attempt.steps,
         violation: broke.map(|broke| violation(start, &attempt, broke)),
+        acts: attempt.acts,
         unclaimed: attempt.unclaimed,
     }
 }
 
-fn violation(start: &Start, attempt: &Attempt, broke: Broken) -> FuzzViolation {
+pub(super) fn violation(start: &Start, attempt: &Attempt, broke: Broken) -> FuzzViolation {
     FuzzViolation {
         link: start.shared(&attempt.acts, attempt.steps, broke.at).encode(),
         acts: attempt.acts.len(),

@@ -107,19 +107,33 @@ impl Start {
 
     /// [`Self::plan`] without late messages.
     pub(crate) fn usual_plan(&self, seed: u64, disk_faults: &[DiskFault]) -> Plan {
-        let setting = self.setting();
-        let mut plan = plan(seed, &setting);
+        self.plan_in(&self.setting(), seed, disk_faults)
+    }
+
+    /// The usual plan of this start's seed, but its faults end at this time, and so does it.
+    pub fn short_plan(&self, faults_for: Micros) -> Plan {
+        let mut plan = self.plan_in(&Setting { faults_for, quiet_for: Micros::ZERO, ..self.setting() }, self.seed, &[]);
+        // A lesson's further faults may be meant for a longer plan.
+        plan.acts.retain(|act| act.at <= faults_for);
+        for act in &mut plan.acts {
+            act.undo_after = act.undo_after.map(|after| after.min(faults_for - act.at));
+        }
+        plan
+    }
+
+    fn plan_in(&self, setting: &Setting, seed: u64, disk_faults: &[DiskFault]) -> Plan {
+        let mut plan = plan(seed, setting);
         plan.acts.extend(self.repairs(plan.quiet_from));
-        keep_asking(&mut plan, &setting);
+        keep_asking(&mut plan, setting);
         self.add_lies(&mut plan, seed);
         let mut random = Random::stream(seed, FURTHER_STREAM);
-        let further = (self.lesson.further_faults)(&self.params, &setting, &mut random);
+        let further = (self.lesson.further_faults)(&self.params, setting, &mut random);
         if !further.is_empty() {
             plan.acts.extend(further);
             put_in_order(&mut plan);
         }
         if !disk_faults.is_empty() {
-            disks::add_faults(&mut plan, seed, &setting, disk_faults);
+            disks::add_faults(&mut plan, seed, setting, disk_faults);
         }
         // The plan was drawn from time zero. Move it to the present, and keep drift within the lesson's bound.
         let drift_max = (self.lesson.drift_max_ppm)(&self.params);

@@ -38,18 +38,7 @@ impl<L: Taught> AnyTrialRequest for TypedTrialRequest<L> {
     }
 
     fn requests(&self, state: &State) -> Vec<(NodeId, Payload)> {
-        let (world, mut found) = (world::<L>(state), Vec::new());
-        for (node, request) in &L::requests(world) {
-            if (self.0.is_request)(request) {
-                found.push((*node, Payload::of(request)));
-            }
-        }
-        match self.0.is_sender.zip(found.first()) {
-            Some((is_sender, (_, first))) => {
-                world.ids().filter(|id| is_sender(world, *id)).map(|id| (id, first.clone())).collect()
-            }
-            None => found,
-        }
+        self.0.among::<L>(world::<L>(state))
     }
 
     fn sign(&self, state: &State, trace: &dyn Trace, id: RecordId) -> Option<Sign> {

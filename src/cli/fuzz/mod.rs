@@ -1,6 +1,10 @@
 //! `netsplit fuzz`: one run a seed, under random faults.
 
-use super::args::FuzzArgs;
+mod args;
+mod tolerance;
+
+pub(super) use args::FuzzArgs;
+
 use super::interrupt::{Deadline, Stop};
 use super::output::{Colour, Output, progress};
 use super::run::page_link;
@@ -60,6 +64,11 @@ pub(super) fn fuzz(args: &FuzzArgs, output: &mut Output) -> Result<Outcome, Fail
     for job in jobs {
         if stopped.is_some() {
             break;
+        }
+        if args.lasting_faults && !args.json && args.lesson != ALL {
+            for line in tolerance::lines(job.entry, &job.params) {
+                output.line(&line)?;
+            }
         }
         let found = search(job, args, &deadline)?;
         stopped = found.stopped;
@@ -214,6 +223,8 @@ fn params_of(job: &Job, seed: u64, args: &FuzzArgs) -> Params {
 fn play(job: &Job, seed: u64, args: &FuzzArgs) -> Result<FuzzOutcome, ParamError> {
     if args.late_messages {
         lessons::late_search(job.entry.about).run(&params_of(job, seed, args), seed)
+    } else if args.lasting_faults {
+        lessons::lasting_search(job.entry.about).run(&job.params, seed)
     } else {
         (job.entry.fuzz_disks)(&job.params, seed, &args.disk_faults)
     }
@@ -225,6 +236,8 @@ fn minimised(entry: &Entry, params: &Params, seed: u64, args: &FuzzArgs) -> Resu
     }
     let shrunk = if args.late_messages {
         lessons::late_search(entry.about).minimise(params, seed, SHRINK_MAX)
+    } else if args.lasting_faults {
+        lessons::lasting_search(entry.about).minimise(params, seed, SHRINK_MAX)
     } else {
         (entry.minimise)(params, seed, &args.disk_faults, SHRINK_MAX)
     };
