@@ -345,19 +345,18 @@ impl<P: Protocol> Watch<P> {
     fn update_liveness(&mut self, world: &World<P>, records: &[Record<P>], signal: Signal) {
         let has_objection =
             self.objection.as_mut().is_some_and(|it| matches!(it.observe(world, records), Signal::Hit(_)));
-        let was_witnessed = matches!(self.verdict, Verdict::Witnessed(..));
         let hit = match signal {
             Signal::Reset => {
                 (self.verdict, self.first_hit) = (Verdict::Pending, None);
-                return;
+                // The state may hold already, and in an idle system no later step would show that.
+                self.state_that_holds(world)
             }
             Signal::Hit(text) => Some(text),
             Signal::Quiet => None,
         };
-        // Probe a copy of the monitor with an empty step. If it hits again, it watches a state and not an event.
+        let was_witnessed = matches!(self.verdict, Verdict::Witnessed(..));
         if let Some(text) = hit.as_ref().filter(|_| !was_witnessed) {
-            self.is_about_a_state =
-                matches!(self.monitor.clone_box().observe(world, &[idle_record(world)]), Signal::Hit(_));
+            self.is_about_a_state = self.state_that_holds(world).is_some();
             self.first_hit.get_or_insert_with(|| (mark(world), text.clone()));
         }
         let first = self.first_hit.as_ref().map(|(_, text)| text);
@@ -370,6 +369,14 @@ impl<P: Protocol> Watch<P> {
             (Some(text), false) => self.verdict = Verdict::Witnessed(mark(world), text.clone()),
             (None, true) => self.verdict = Verdict::Pending,
             _ => {}
+        }
+    }
+
+    /// Probes a copy of the monitor with an empty step. If it hits, it watches a state and not an event.
+    fn state_that_holds(&self, world: &World<P>) -> Option<Text> {
+        match self.monitor.clone_box().observe(world, &[idle_record(world)]) {
+            Signal::Hit(text) => Some(text),
+            Signal::Quiet | Signal::Reset => None,
         }
     }
 
