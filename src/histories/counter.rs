@@ -10,6 +10,7 @@
 use super::datum::Datum;
 use super::edn::Wrong;
 use super::hand::Described;
+use super::names::Names;
 use super::operation::{History, counter_operation, history};
 use super::pair::Call;
 use crate::checks::linearizable::{Answer, Counter, Model, Operation, Part, counter};
@@ -118,9 +119,9 @@ impl Model for LazyCounter {
 }
 
 impl Described for LazyCounter {
-    fn describe(&self, (count, exists): &Self::State, input: &Input) -> Text {
+    fn describe(&self, (count, exists): &Self::State, input: &Input, names: &Names) -> Text {
         match exists {
-            true => self.counter.describe(count, &input.plain()),
+            true => self.counter.describe(count, &input.plain(), names),
             false => text!("the counter does not exist yet", "计数器尚不存在"),
         }
     }

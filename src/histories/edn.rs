@@ -54,6 +54,32 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
+    /// The text that has not been read.
+    pub fn rest(&self) -> &'a str {
+        &self.text[self.at..]
+    }
+
+    /// The line and the pairs of the map that begins here, if it is all that is left.
+    pub fn peek_only_map(&self) -> Option<(u64, Vec<(Datum, Datum)>)> {
+        if self.entered.is_some() || self.peek() != Some('{') {
+            return None;
+        }
+        let mut ahead = Self::new(self.rest(), self.line);
+        match (ahead.next(), ahead.next()) {
+            (Ok(Some((line, Datum::Map(pairs)))), Ok(None)) => Some((line, pairs)),
+            _ => None,
+        }
+    }
+
+    /// Enters the list that the map which begins here has at `key`.
+    pub fn enter_at(&mut self, key: &Datum) -> Result<(), Wrong> {
+        self.bump();
+        while self.next()?.is_some_and(|(_, other)| other != *key) {
+            self.next()?;
+        }
+        self.enter()
+    }
+
     /// Whether the entered list ends here, consuming its closing bracket. Outside a list, whether the text ends.
     fn is_end(&mut self) -> Result<bool, Wrong> {
         let Some((close, line)) = self.entered else {

@@ -86,8 +86,11 @@ impl Fields {
     }
 
     fn ignores(&self, field: &Field) -> bool {
-        let mut ignored = self.0.iter().filter(|it| it.0 == Role::Ignore);
-        ignored.any(|(_, name)| is_same_name(name, &field.path) || is_same_name(name, field.name()))
+        self.ignores_name(&field.path) || self.ignores_name(field.name())
+    }
+
+    pub(super) fn ignores_name(&self, name: &str) -> bool {
+        self.0.iter().any(|(role, ignored)| *role == Role::Ignore && is_same_name(ignored, name))
     }
 }
 

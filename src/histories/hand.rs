@@ -2,6 +2,7 @@
 //!
 //! An order is a list of indices of operations. A step can contradict real time, its client's own order, or the model.
 
+use super::names::Names;
 use super::operation::History;
 use super::pair::Point;
 use super::{Recording, clipped, legible};
@@ -35,7 +36,7 @@ impl Recording {
                 "这违反客户端自己的顺序：它先结束{earlier}，才发起{name}。"
             ));
         }
-        let state = self.judge.obstacle(order, next)?;
+        let state = self.judge.obstacle(order, next, &self.names)?;
         let state = legible(&clipped(state.get(lang), STATE_CHARS_MAX));
         Some(say!(
             lang,
@@ -62,6 +63,7 @@ pub(super) fn obstacle<M: Described>(
     (operations, keys): &History<M>,
     order: &[usize],
     next: usize,
+    names: &Names,
 ) -> Option<Text> {
     let mut state = model.start();
     let same_key = order.iter().filter(|index| keys[**index] == keys[next]);
@@ -70,7 +72,7 @@ pub(super) fn obstacle<M: Described>(
         let answer = operation.answer.as_ref();
         match model.apply(&state, &operation.input) {
             Some((after, output)) if answer.is_none_or(|it| it.output == output) => state = after,
-            _ => return Some(model.describe(&state, &operation.input)),
+            _ => return Some(model.describe(&state, &operation.input, names)),
         }
     }
     None
@@ -79,25 +81,25 @@ pub(super) fn obstacle<M: Described>(
 /// A model whose states can be put into words.
 pub(super) trait Described: Model {
     /// A clause about the state in which an input was refused.
-    fn describe(&self, state: &Self::State, input: &Self::Input) -> Text;
+    fn describe(&self, state: &Self::State, input: &Self::Input, names: &Names) -> Text;
 }
 
 impl Described for Register {
-    fn describe(&self, state: &Self::State, _: &Self::Input) -> Text {
+    fn describe(&self, state: &Self::State, _: &Self::Input, _: &Names) -> Text {
         let value = state.as_ref().map_or_else(|| "nil".to_owned(), written);
         text!("the value is {value}", "值为 {value}")
     }
 }
 
 impl Described for Counter {
-    fn describe(&self, state: &Self::State, _: &Self::Input) -> Text {
+    fn describe(&self, state: &Self::State, _: &Self::Input, _: &Names) -> Text {
         text!("the counter is {state}", "计数器的值为 {state}")
     }
 }
 
 impl Described for Lock {
-    fn describe(&self, state: &Self::State, _: &Self::Input) -> Text {
-        let holders = listed(state.clients.iter().map(u64::to_string));
+    fn describe(&self, state: &Self::State, _: &Self::Input, names: &Names) -> Text {
+        let holders = listed(state.clients.iter().map(|client| names.written(*client)));
         match (state.clients.len(), state.token) {
             (0, None) => text!("the lock is free", "锁无人持有"),
             (0, Some(token)) => {
@@ -110,7 +112,7 @@ impl Described for Lock {
 }
 
 impl Described for Queue {
-    fn describe(&self, state: &Self::State, _: &Self::Input) -> Text {
+    fn describe(&self, state: &Self::State, _: &Self::Input, _: &Names) -> Text {
         match state.split_first().and_then(|(head, _)| head.as_deref()).map(written) {
             Some(head) => text!("{head} is at the head of the queue", "队首是 {head}"),
             None => text!("the queue is empty", "队列为空"),
@@ -119,7 +121,7 @@ impl Described for Queue {
 }
 
 impl Described for Bag {
-    fn describe(&self, _: &Self::State, input: &Self::Input) -> Text {
+    fn describe(&self, _: &Self::State, input: &Self::Input, _: &Names) -> Text {
         match input {
             bag::Input::Dequeue(Some(value)) => {
                 text!("{} is not in the queue", "队列中没有 {}", written(value))
@@ -130,7 +132,7 @@ impl Described for Bag {
 }
 
 impl Described for Bank {
-    fn describe(&self, state: &Self::State, _: &Self::Input) -> Text {
+    fn describe(&self, state: &Self::State, _: &Self::Input, _: &Names) -> Text {
         let balance = |(account, sum)| format!("{}: {sum}", written(account));
         let balances = listed(state.iter().map(balance));
         text!("the balances are {balances}", "各账户的余额为 {balances}")

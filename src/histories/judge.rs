@@ -7,6 +7,7 @@ use super::datum::Datum;
 use super::edn::Reader;
 use super::hand::{self, Described};
 use super::in_order::{Numbered, Steps};
+use super::names::Names;
 use super::operation::{self, History, content};
 use super::pair::Call;
 use super::{LinModel, Object, Refusal, set, several, versioned};
@@ -34,7 +35,7 @@ pub(super) trait Judge {
     /// The model and the operations, for the search in `in_order.rs`.
     fn steps(&self) -> Box<dyn Steps + '_>;
     /// Describes the state after `order`, if that state rules out the operation `next`.
-    fn obstacle(&self, order: &[usize], next: usize) -> Option<Text>;
+    fn obstacle(&self, order: &[usize], next: usize, names: &Names) -> Option<Text>;
 }
 
 /// `F` creates the model. Models need not be `Sync`, so each thread creates its own.
@@ -69,9 +70,9 @@ where
         Box::new(Numbered::new(model(), operations))
     }
 
-    fn obstacle(&self, order: &[usize], next: usize) -> Option<Text> {
+    fn obstacle(&self, order: &[usize], next: usize, names: &Names) -> Option<Text> {
         let (model, history) = self;
-        hand::obstacle(&model(), history, order, next)
+        hand::obstacle(&model(), history, order, next, names)
     }
 }
 

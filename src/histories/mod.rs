@@ -8,13 +8,17 @@ mod counter;
 mod datum;
 mod drawing;
 mod edn;
+mod enclosing;
 mod event;
 mod fields;
 mod growing;
 mod hand;
 mod in_order;
 mod judge;
+mod left_out;
+mod log_line;
 mod model;
+mod names;
 mod operation;
 mod pair;
 mod read;
@@ -24,6 +28,7 @@ mod set;
 mod several;
 #[cfg(not(target_arch = "wasm32"))]
 mod threads;
+mod time;
 mod touch;
 mod unread;
 #[cfg(test)]
@@ -82,6 +87,8 @@ pub struct Recording {
     model: Object,
     events: usize,
     calls: Vec<pair::Call>,
+    names: names::Names,
+    left_out: left_out::LeftOut,
     ties: touch::Ties,
     initial: datum::Datum,
     /// The first line of a record that names no client.
@@ -108,11 +115,11 @@ impl Recording {
     /// Like [`Self::read`], with all options.
     pub(crate) fn read_as(text: &str, options: &Reading<'_>, warn: &mut dyn FnMut(Wrong)) -> Result<Self, Refusal> {
         let Reading { model, initial, fields, .. } = *options;
-        let parsed = read::events(text, options)?;
-        if parsed.events.is_empty() && parsed.others == 0 {
-            return Err(parsed.skipped_lines.map_or(Refusal::Empty, leading_text_refusal));
+        let mut parsed = read::events(text, options)?;
+        if parsed.events.is_empty() && parsed.left_out.ignored == 0 {
+            return Err(parsed.left_out.refusal().map_or(Refusal::Empty, Refusal::History));
         }
-        warn_of_odd_lines(&parsed, warn);
+        warn_of_odd_lines(&mut parsed, warn);
         if fields.has(fields::Role::Version) && model != Object::VersionedKv {
             let why = text!(
                 "only the model `versioned-kv` reads a version; use it, or write `--field ignore=NAME`",
@@ -125,13 +132,14 @@ impl Recording {
         }
         let unread = parsed.fields.judge(&parsed.events, fields, initial.unwrap_or_default())?;
         unread.into_iter().chain(parsed.overlap).for_each(&mut *warn);
-        let mut calls = pair::calls(&parsed.events)?;
+        let mut calls = pair::calls(&parsed.events, &parsed.names, &mut parsed.left_out)?;
+        parsed.left_out.warn(warn);
         // Each record was paired as a process of its own. Restore the real clients.
         for call in calls.iter_mut().filter(|_| !parsed.clients.is_empty()) {
             call.process = parsed.clients[call.process as usize];
         }
         operation::split_keys(&mut calls)?;
-        let mut calls = several::without_drains(calls)?;
+        let mut calls = several::without_drains(calls, model, warn)?;
         let initial = judge::initial(model, initial)?;
         let judge = judge::judge(model, &initial, &mut calls)?;
         if !parsed.events.iter().any(|one| one.kind == event::Kind::Ok) {
@@ -146,6 +154,8 @@ impl Recording {
             model,
             events: parsed.events.len(),
             calls,
+            names: parsed.names,
+            left_out: parsed.left_out,
             ties: parsed.ties,
             initial,
             unnamed: parsed.unnamed,
@@ -173,6 +183,16 @@ impl Recording {
         self.calls.len()
     }
 
+    /// The number of operations that failed. They had no effect, so the check leaves them out.
+    pub fn failed(&self) -> usize {
+        self.left_out.failed
+    }
+
+    /// The number of entries that belong to no operation of a client, such as injected faults.
+    pub fn ignored(&self) -> usize {
+        self.left_out.ignored
+    }
+
     /// The number of clients with an operation that did not fail.
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn clients(&self) -> usize {
@@ -185,19 +205,12 @@ impl Recording {
     }
 }
 
-/// Refuses events that were taken for lines of a log because of what stands before them.
-fn leading_text_refusal((line, _): (u64, u64)) -> Refusal {
-    let why = text!(
-        "this looks like an event of EDN or JSON, but other text comes before it; remove that text",
-        "这像是 EDN 或 JSON 的事件，但它前面还有别的内容；请去掉那些内容"
-    );
-    Refusal::History(Wrong { line, why })
-}
-
 /// Refuses events with undecodable bytes, since different values could then look equal. Other lines of a log may have some.
 fn check_decoded(parsed: &read::Parsed) -> Result<(), Wrong> {
-    let is_damaged =
-        |event::Event { f, key, value, .. }: &&_| format!("{f}{key:?}{value}").contains(char::REPLACEMENT_CHARACTER);
+    let is_damaged = |event::Event { process, f, key, value, .. }: &&_| {
+        let client = parsed.clients.get(*process as usize).unwrap_or(process);
+        format!("{}{f}{key:?}{value}", parsed.names.written(*client)).contains(char::REPLACEMENT_CHARACTER)
+    };
     let Some(&event::Event { line, .. }) = parsed.events.iter().find(is_damaged) else {
         return Ok(());
     };
@@ -208,15 +221,12 @@ fn check_decoded(parsed: &read::Parsed) -> Result<(), Wrong> {
     Err(Wrong { line, why })
 }
 
-/// Warns of skipped lines and of events that seem out of order.
-fn warn_of_odd_lines(parsed: &read::Parsed, warn: &mut dyn FnMut(Wrong)) {
-    if let Some((line, count)) = parsed.skipped_lines {
-        let why = text!(
-            "this looks like an event written as a map or a vector, but the file is a log; lines of this kind left out: {count}. If they belong to the history, write all events in one format",
-            "这像是写成映射或向量的事件，而日志里没有这种写法；略过了 {count} 行。如果它们属于历史，请把所有事件写成同一种格式"
-        );
-        warn(Wrong { line, why });
+/// Warns of what was not read, and of events that seem out of order.
+fn warn_of_odd_lines(parsed: &mut read::Parsed, warn: &mut dyn FnMut(Wrong)) {
+    if let Some(warning) = parsed.beside.take() {
+        warn(warning);
     }
+    parsed.left_out.warn(warn);
     if let Some(line) = parsed.out_of_order_line {
         let why = text!(
             "its index or time is smaller than that of the event before it. The events are taken in the order of the file; sort them if they happened in another order",

@@ -7,6 +7,7 @@ use super::datum::Datum;
 use super::edn::Wrong;
 use super::event::{is_query, is_transaction};
 use super::pair::Call;
+use super::vocabulary::is_blank;
 use crate::checks::linearizable::{
     Answer, Counter, Lock, Model, Operation, Queue, Register, Value, counter, lock, queue, register,
 };
@@ -43,7 +44,7 @@ pub(super) fn history<M: Model>(
 pub(super) fn register_history(calls: &mut [Call], has_cas: bool) -> Result<History<Register>, Wrong> {
     history(calls, |call| {
         if has_cas {
-            check_known(call, "cas-register", &["read", "write", "cas"])?;
+            check_known(call, "cas-register", &["read", "write", "cas", "delete"])?;
         } else if call.f == "cas" {
             let why = text!(
                 "the model register has no `cas`; use the model `cas-register`",
@@ -51,12 +52,13 @@ pub(super) fn register_history(calls: &mut [Call], has_cas: bool) -> Result<Hist
             );
             return Err(wrong(call, why));
         } else {
-            check_known(call, "register", &["read", "write"])?;
+            check_known(call, "register", &["read", "write", "delete"])?;
         }
         check_single_object(call)?;
         match &*call.f {
             "read" => Ok(read(call)),
             "write" => Ok((register::Input::Write(content(&call.argument)), write_output(call)?)),
+            "delete" => delete(call),
             _ => cas(call),
         }
     })
@@ -64,18 +66,22 @@ pub(super) fn register_history(calls: &mut [Call], has_cas: bool) -> Result<Hist
 
 /// Translates calls on a key-value store, where an empty string counts as no value.
 pub(super) fn store_history(calls: &mut [Call]) -> Result<History<Register>, Wrong> {
-    const KNOWN: [&str; 6] = ["get", "read", "put", "write", "cas", "append"];
+    const KNOWN: [&str; 7] = ["get", "read", "put", "write", "cas", "append", "delete"];
     history(calls, |call| {
         if !KNOWN.contains(&&*call.f) {
-            return Err(unknown(call, "kv", &["get", "put", "append", "cas"]));
+            return Err(unknown(call, "kv", &["get", "put", "append", "cas", "delete"]));
         }
-        if call.key.is_none() {
+        let is_bare_key = matches!(call.argument, Datum::Text(_) | Datum::Keyword(_) | Datum::Number(_));
+        if call.key.is_none() && call.f == "delete" && is_bare_key {
+            take_as_key(call);
+        } else if call.key.is_none() {
             split_key(call)?;
         }
         let (input, output) = match &*call.f {
             "get" | "read" => read(call),
             "put" | "write" => (register::Input::Write(content(&call.argument)), write_output(call)?),
             "cas" => cas(call)?,
+            "delete" => delete(call)?,
             _ => (append_input(call)?, write_output(call)?),
         };
         Ok((without_empty(input), output.map(answer_without_empty)))
@@ -195,6 +201,39 @@ fn write_output(call: &Call) -> Result<Option<register::Output>, Wrong> {
     Ok(call.end.as_ref().map(|_| register::Output::Done))
 }
 
+/// A delete writes nil. The model cannot tell whether it found a value, so an answer that may say so is refused.
+fn delete(call: &Call) -> Result<Translated<Register>, Wrong> {
+    if !is_blank(&call.argument) {
+        let why = text!(
+            "`delete` has the value {}, but takes none; leave it out, or write `cas` with [FROM nil] if it deletes only that value",
+            "`delete` 的值是 {}，而删除没有值；请去掉，如果它只删除这个值，请写成 `cas` 和 [旧值 nil]",
+            call.argument
+        );
+        return Err(wrong(call, why));
+    }
+    if let Some((_, answer)) = &call.end
+        && check_acknowledgement(call).is_err()
+    {
+        let why = text!(
+            "`delete` answers {answer}, which cannot be checked; write fail if it did not happen, and otherwise leave the answer out, or write `--field ignore=NAME` for its field",
+            "`delete` 的答复是 {answer}，这无法检查；没有发生的删除请写成 fail，否则请去掉答复，或对它所在的字段写 `--field ignore=字段名`"
+        );
+        return Err(error_at_answer(call, why));
+    }
+    Ok((register::Input::Write(None), write_output(call)?))
+}
+
+/// Reads the argument of a call as its key, as in `delete "a"`. Its answer may repeat it.
+fn take_as_key(call: &mut Call) {
+    let key = std::mem::replace(&mut call.argument, Datum::Nil);
+    if let Some((_, answer)) = &mut call.end
+        && *answer == key
+    {
+        *answer = Datum::Nil;
+    }
+    call.key = Some(key);
+}
+
 fn cas(call: &Call) -> Result<Translated<Register>, Wrong> {
     let pair = match &call.argument {
         Datum::List(pair) => &pair[..],
@@ -252,6 +291,7 @@ pub(super) fn is_pair(datum: &Datum) -> bool {
 /// Jepsen's independent keys: the key comes with the value, as `[key value]`.
 fn split_key(call: &mut Call) -> Result<(), Wrong> {
     let is_cas = call.f == "cas";
+    let is_delete = call.f == "delete";
     let key_and_value = |datum: &Datum| match datum {
         Datum::List(pair) if pair.len() == 2 => Some((pair[0].clone(), pair[1].clone())),
         // A compare-and-set may have both of its values beside the key.
@@ -268,8 +308,8 @@ fn split_key(call: &mut Call) -> Result<(), Wrong> {
     if let Some((point, answer)) = &mut call.end {
         match key_and_value(answer) {
             Some((answer_key, value)) if answer_key == key => *answer = value,
-            // A bare acknowledgement of a `cas` need not repeat the key.
-            None if is_cas && matches!(answer, Datum::Nil | Datum::Bool(_)) => {}
+            // A bare acknowledgement of a `cas` or a `delete` need not repeat the key.
+            None if (is_cas || is_delete) && matches!(answer, Datum::Nil | Datum::Bool(_)) => {}
             _ => {
                 let why = text!(
                     "the answer is not about the key {key}; write [{key} VALUE]",

@@ -9,29 +9,36 @@
 use super::Reading;
 use super::datum::Datum;
 use super::edn::{Reader, Wrong};
+use super::enclosing::{self, Member};
 use super::event::{self, Event, Kind, ParsedEntry};
 use super::fields::Entry;
+use super::left_out::{Doubt, LeftOut};
+use super::log_line;
+use super::names::{Names, is_named};
 use super::record::{self, Record};
+use super::time::{Form, Time};
 use super::touch::{self, Ties};
 use super::unread::Unread;
 use crate::i18n::{Text, text};
 use serde_json::value::RawValue;
 use serde_json::{Deserializer, Value};
+use std::collections::BTreeSet;
 
 /// A parsed history.
 #[derive(Default, PartialEq, Debug)]
 pub(super) struct Parsed {
     /// The events of clients, in order.
     pub events: Vec<Event>,
-    /// The number of events that belong to no client, such as injected faults.
-    pub others: u64,
-    /// The first line of a log that looks like an event in another form and was left out, and how many
-    /// there are.
-    pub skipped_lines: Option<(u64, u64)>,
+    pub names: Names,
+    pub left_out: LeftOut,
+    /// The warning about the other fields of an object that encloses the history.
+    pub beside: Option<Wrong>,
     /// The first line that, by its own index or time, belongs before the preceding one.
     pub out_of_order_line: Option<u64>,
     /// The index and time of the last event, if given.
-    order: [Option<i64>; 2],
+    order: [Option<Time>; 2],
+    /// The form of the records' times, once one has been read.
+    time_form: Option<Form>,
     /// The client of each record. A record's events have its index as their process.
     pub clients: Vec<u64>,
     /// The first line of such a record that names no client.
@@ -56,6 +63,7 @@ pub(super) fn events(text: &str, options: &Reading<'_>) -> Result<Parsed, Wrong>
         return events(&text.replace("\r\n", "\n").replace('\r', "\n"), options);
     }
     let mut parsed = parse_any_format(text, options)?;
+    parsed.keep_clients();
     let has_only_completions =
         !parsed.events.is_empty() && parsed.events.iter().all(|event| event.kind != Kind::Invoke);
     if has_only_completions && !options.needs_times {
@@ -93,8 +101,10 @@ fn is_comment(line: &str) -> bool {
     let line = line.trim();
     // In EDN, `#` also begins tags, sets and skipped values.
     let is_hash = line.starts_with('#') && !line.starts_with("#_") && !line.contains(['{', '[']);
-    let is_block = line.starts_with("/*") && line.ends_with("*/");
-    is_hash || is_block || ["//", "# ", "```"].iter().any(|it| line.starts_with(it))
+    // An event may stand between two comments, or behind a fence.
+    let is_block = line.starts_with("/*") && line.split_once("*/").is_some_and(|(_, after)| after.is_empty());
+    let is_fence = line.starts_with("```") && !line.contains(['{', '[']);
+    is_hash || is_block || is_fence || line.starts_with("//") || line.starts_with("# ")
 }
 
 /// Trims comments and empty lines from both ends, and counts the lines trimmed from the start. Lines in the middle
@@ -109,6 +119,43 @@ fn trim_comments(text: &str) -> (u64, &str) {
 }
 
 impl Parsed {
+    /// Leaves out the processes that are no clients: `nemesis`, and any other named one without an operation of some model.
+    fn keep_clients(&mut self) {
+        let of_records = self.records.iter().filter_map(|it| Some((it.client?, &it.events.first()?.1)));
+        let all = self.events.iter().map(|event| (event.process, event)).chain(of_records);
+        let mut clients = BTreeSet::new();
+        for (process, event) in all {
+            if !is_named(process) || (event::is_operation(&event.f) && !self.names.is_nemesis(process)) {
+                clients.insert(process);
+            }
+        }
+        let has_client = !clients.is_empty() || self.records.iter().any(|it| it.client.is_none());
+        let (names, left_out) = (&self.names, &mut self.left_out);
+        let mut keep = |process: u64, event: &Event| {
+            let is_nemesis = names.is_nemesis(process);
+            // Without any client, the others stay, so that the model refuses their operations by name.
+            if clients.contains(&process) || (!has_client && !is_nemesis) {
+                return true;
+            }
+            left_out.ignored += 1;
+            // Jepsen records all faults as `info`.
+            if event.kind != Kind::Info && !is_nemesis {
+                left_out.note(event.line, Doubt::NoClient(names.written(process)));
+            } else if event.kind != Kind::Info && event::is_operation(&event.f) {
+                left_out.note(event.line, Doubt::Nemesis);
+            }
+            false
+        };
+        self.events.retain(|event| keep(event.process, event));
+        for record in &mut self.records {
+            if let (Some(client), Some((_, call))) = (record.client, record.events.first())
+                && !keep(client, call)
+            {
+                record.events.clear();
+            }
+        }
+    }
+
     /// Turns the records, if there are any, into events in the order of their times.
     fn convert_records(&mut self) -> Result<(), Wrong> {
         let records = std::mem::take(&mut self.records);
@@ -126,19 +173,24 @@ impl Parsed {
         self.fields.check_open(&open.filter_map(line_of).collect::<Vec<_>>())?;
         self.clients = records.iter().map(|it| it.client.unwrap_or(0)).collect();
         self.unnamed = records.iter().find(|it| it.client.is_none()).and_then(line_of);
-        (self.events, self.ties) = touch::events(records, &mut self.overlap);
+        (self.events, self.ties) = touch::events(records, &self.names, &mut self.overlap);
         Ok(())
     }
 
     /// Adds an entry of EDN or JSON. The first decides whether they are events or records.
     fn enter(&mut self, line: u64, datum: Datum, options: &Reading<'_>) -> Result<(), Wrong> {
         if self.records.is_empty() && !matches!(datum, Datum::Map(_)) {
-            self.add(event::parse_tuple(line, &datum)?);
+            let event = event::parse_tuple(line, &datum, &mut self.names, &mut self.left_out)?;
+            self.events.push(event);
             return Ok(());
         }
+        let has_no_events = self.events.is_empty();
+        let is_first = has_no_events && self.records.is_empty();
+        if is_first && let Datum::Map(pairs) = &datum {
+            enclosing::check_is_entry(line, pairs, options.fields)?;
+        }
         let entry = Entry::new(line, datum, options.fields);
-        let has_no_events = self.events.is_empty() && self.others == 0;
-        if has_no_events && self.records.is_empty() && record::is_untimed(&entry) {
+        if is_first && record::is_untimed(&entry) {
             self.is_untimed = !options.needs_times;
             // An entry with `process` is more likely an event that lacks its type, and gets that error below.
             if options.needs_times && entry.rest.iter().all(|field| field.path != "process") {
@@ -147,52 +199,66 @@ impl Parsed {
         }
         let is_record = !self.records.is_empty() || self.is_untimed || (has_no_events && record::is_record(&entry));
         if is_record {
-            let nth = self.records.len() as u64;
-            self.records.push(record::parse_entry(entry, (nth, self.is_untimed), options.model, &mut self.fields)?);
+            let context = record::Context {
+                nth: self.records.len() as u64,
+                is_untimed: self.is_untimed,
+                names: &mut self.names,
+                time_form: &mut self.time_form,
+                unread: &mut self.fields,
+            };
+            let record = record::parse_entry(entry, options.model, context)?;
+            self.records.push(record);
         } else {
-            let found = event::parse_entry(entry, options.model, &mut self.fields)?;
+            let found = event::parse_entry(entry, options.model, &mut self.names, &mut self.fields)?;
             self.add(found);
         }
         Ok(())
     }
 
     fn add(&mut self, found: ParsedEntry) {
-        let ParsedEntry { line, order, event } = found;
+        let ParsedEntry { order, event } = found;
         // Compare with the previous event by index if both have one, and else by time. Times are less reliable, since
         // Jepsen's threads read the clock before they get their index.
         let mut index_then_time = order.iter().zip(self.order);
         let comparable = index_then_time.find_map(|(current, previous)| current.zip(previous));
-        if comparable.is_some_and(|(current, previous)| current < previous) {
-            self.out_of_order_line = self.out_of_order_line.or(Some(line));
+        if comparable.is_some_and(|(current, previous)| current.form == previous.form && current.ticks < previous.ticks)
+        {
+            self.out_of_order_line = self.out_of_order_line.or(Some(event.line));
         }
         self.order = order;
-        match event {
-            Some(event) => self.events.push(event),
-            None => self.others += 1,
-        }
+        self.events.push(event);
     }
 }
 
-/// Maps or vectors one after another, or in one list.
+/// Maps or vectors one after another, or in one list. That list may be a field of the only map.
 fn edn(text: &str, line: u64, options: &Reading<'_>) -> Result<Parsed, Wrong> {
     let mut reader = Reader::new(text, line);
     let mut parsed = Parsed::default();
     if !event::is_tuple(text) {
         reader.enter()?;
     }
+    let mut is_enclosed = false;
+    if let Some((line, pairs)) = reader.peek_only_map() {
+        let members: Vec<Member> = pairs.iter().map(Member::of_datum).collect();
+        if let Some(enclosed) = enclosing::find(line, &members, options.fields)? {
+            reader.enter_at(&pairs[enclosed.index].0)?;
+            parsed.beside = enclosed.warning;
+            is_enclosed = true;
+        }
+    }
     while let Some((line, datum)) = reader.next()? {
         parsed.enter(line, datum, options)?;
     }
-    if let Some((line, _)) = reader.next()? {
+    if !is_enclosed && let Some((line, _)) = reader.next()? {
         let why = text!("there is more text after the list; remove it", "列表之后还有内容；请去掉");
         return Err(Wrong { line, why });
     }
     Ok(parsed)
 }
 
-/// Objects one after another, or in one array.
+/// Objects one after another, or in one array. That array may be a field of the only object.
 fn json(text: &str, options: &Reading<'_>) -> Result<Parsed, Wrong> {
-    let objects: Vec<&RawValue> = if text.trim_start().starts_with('[') {
+    let mut objects: Vec<&RawValue> = if text.trim_start().starts_with('[') {
         serde_json::from_str(text).map_err(json_error)?
     } else {
         let stream = Deserializer::from_str(text).into_iter();
@@ -200,11 +266,21 @@ fn json(text: &str, options: &Reading<'_>) -> Result<Parsed, Wrong> {
     };
     let mut parsed = Parsed::default();
     // A parsed value is a slice of the text, so its offset gives its line.
+    let offset = |value: &RawValue| value.get().as_ptr() as usize - text.as_ptr() as usize;
+    let newlines = |part: &str| part.bytes().filter(|byte| *byte == b'\n').count() as u64;
+    if let [only] = objects[..] {
+        let fields = enclosing::json_fields(only);
+        let members: Vec<Member> = fields.iter().map(Member::of_json).collect();
+        if let Some(enclosed) = enclosing::find(1 + newlines(&text[..offset(only)]), &members, options.fields)? {
+            let list: &RawValue = fields[enclosed.index].1;
+            objects = serde_json::from_str(list.get()).map_err(json_error)?;
+            parsed.beside = enclosed.warning;
+        }
+    }
     let (mut line, mut counted) = (1, 0);
     for object in objects {
-        let at = object.get().as_ptr() as usize - text.as_ptr() as usize;
-        let newlines = text[counted..at].bytes().filter(|byte| *byte == b'\n');
-        line += newlines.count() as u64;
+        let at = offset(object);
+        line += newlines(&text[counted..at]);
         counted = at;
         let value = serde_json::from_str(object.get()).map_err(|error| Wrong { line, ..json_error(error) })?;
         parsed.enter(line, datum(value), options)?;
@@ -250,118 +326,10 @@ fn decimal(written: &str) -> Datum {
 fn log(text: &str) -> Result<Parsed, Wrong> {
     let mut parsed = Parsed::default();
     for (line, written) in (1..).zip(text.lines()) {
-        if let Some(found) = parse_log_line(line, written)? {
-            parsed.add(found);
-        } else if is_other_form(written) {
-            let (first, count) = parsed.skipped_lines.unwrap_or((line, 0));
-            parsed.skipped_lines = Some((first, count + 1));
-        }
+        let event = log_line::parse(line, written, &mut parsed.names, &mut parsed.left_out)?;
+        parsed.events.extend(event);
     }
     Ok(parsed)
-}
-
-/// The event of a line, if it has one.
-fn parse_log_line(line: u64, written: &str) -> Result<Option<ParsedEntry>, Wrong> {
-    let words = strip_log_prefix(written);
-    let event = |event| {
-        let order = Default::default();
-        Ok(Some(ParsedEntry { line, order, event }))
-    };
-    let mut fields = words.split_whitespace();
-    let (Some(process), Some(kind)) = (fields.next(), fields.next()) else {
-        return Ok(None);
-    };
-    if is_number(process) && kind.starts_with(':') {
-        return event(Some(parse_log_event(line, words)?));
-    }
-    // A process such as `:nemesis` is no client, so its entry is only counted.
-    if process.starts_with(':') && is_kind(kind) {
-        return event(None);
-    }
-    if is_number(process) && event::kind(line, Some(kind)).is_ok() {
-        let why = text!(
-            "`{process} {kind}` looks like an event whose colon is missing; write \
-             `{process} :{kind}`, or remove the line",
-            "`{process} {kind}` 像是漏写了冒号的事件；请写成 `{process} :{kind}`，或删掉这一行"
-        );
-        return Err(Wrong { line, why });
-    }
-    let all: Vec<&str> = written.split_whitespace().collect();
-    let hidden = all.windows(2).find(|pair| is_number(pair[0]) && is_kind(pair[1]));
-    if let Some([process, kind]) = hidden {
-        let why = text!(
-            "`{process} {kind}` looks like an event, but its prefix is not recognised; remove the prefix or the line",
-            "`{process} {kind}` 像是一个事件，但它前面的内容无法识别；请删掉前面的内容，或删掉这一行"
-        );
-        return Err(Wrong { line, why });
-    }
-    Ok(None)
-}
-
-/// Whether a log line may hold an event as a map or a vector. These are not parsed, since Jepsen's printout of its
-/// own verdict is full of them.
-fn is_other_form(written: &str) -> bool {
-    let words = strip_log_prefix(written);
-    let is_map = words.starts_with('{') && words.contains("process") && words.contains("type");
-    is_map || (event::is_tuple(words) && words.split_whitespace().any(is_kind))
-}
-
-/// The content of a log line after the logger's prefix. The prefix names the source, one of two parts of Jepsen, in
-/// one of the four layouts used over time:
-///
-/// - `INFO  jepsen.util - 0 :invoke :read nil`
-/// - `INFO [...] jepsen worker 0 - jepsen.util 0 :invoke :read nil`
-/// - `... [jepsen worker 0] jepsen.util: 0 :invoke :read nil`
-/// - `... [jepsen worker 0] jepsen.print: 0 :invoke :read nil`
-fn strip_log_prefix(written: &str) -> &str {
-    let begins = written.trim_start();
-    if begins.split_whitespace().next().is_some_and(is_number) {
-        return begins;
-    }
-    let loggers = ["jepsen.util", "jepsen.print"];
-    let after_logger = loggers.iter().filter_map(|logger| {
-        let at = written.find(logger)?;
-        Some((at, &written[at + logger.len()..]))
-    });
-    let first = after_logger.min_by_key(|(at, _)| *at);
-    first.map_or(begins, |(_, rest)| {
-        let rest = rest.strip_prefix(':').unwrap_or(rest).trim_start();
-        rest.strip_prefix("- ").unwrap_or(rest).trim_start()
-    })
-}
-
-fn is_kind(word: &str) -> bool {
-    matches!(word, ":invoke" | ":ok" | ":fail" | ":info")
-}
-
-/// Whether a word looks like a process number. Invalid ones, such as -1, count too, so that their lines are reported
-/// instead of skipped.
-fn is_number(word: &str) -> bool {
-    let digits = word.strip_prefix('-').unwrap_or(word);
-    !digits.is_empty() && digits.bytes().all(|digit| digit.is_ascii_digit())
-}
-
-fn parse_log_event(line: u64, words: &str) -> Result<Event, Wrong> {
-    let mut reader = Reader::new(words, line);
-    let mut field = || Ok(reader.next()?.map(|(_, datum)| datum));
-    let process = event::process(line, field()?.as_ref())?;
-    let kind = event::kind(line, field()?.as_ref().and_then(Datum::name))?;
-    let f = field()?;
-    // The value may be followed by the reason for failure.
-    let value = field()?;
-    match (process, f.as_ref().and_then(Datum::name), value) {
-        (Some(process), Some(f), Some(value)) => {
-            Ok(Event { line, process, kind, f: event::canonical_name(f), key: None, value })
-        }
-        _ => Err(Wrong {
-            line,
-            why: text!(
-                "the event is incomplete; write process, type, f and value, as in \
-                 `0 :invoke :write 3`",
-                "事件不完整；请写出 process、type、f 和 value，例如 `0 :invoke :write 3`"
-            ),
-        }),
-    }
 }
 
 #[cfg(test)]
@@ -444,6 +412,6 @@ mod tests {
         check(&format!("({event}\n]"), 2, "closed by `]`; write `)`");
         check("[", 1, "does not end");
         check("[{\"process\": 0,\n \"type\" 3}]", 2, "not valid JSON");
-        check("[\n\n{\"process\": \"a\"}]", 3, "not a number");
+        check("[\n\n{\"process\": true, \"type\": \"ok\"}]", 3, "not a number");
     }
 }

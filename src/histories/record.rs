@@ -16,12 +16,14 @@ use super::edn::Wrong;
 use super::event::{self, Event, Kind};
 use super::fields::{Entry, Field, Role, Within, is_same_name, value_of};
 use super::model::{LinModel, Object};
+use super::names::Names;
+use super::time::{Form, Time};
 use super::unread::{Understood, Unread};
 use super::versioned;
 use crate::i18n::text;
 
 // The usual names of fields.
-const CLIENT: &[&str] = &["clientid", "client", "process"];
+pub(super) const CLIENT: &[&str] = &["clientid", "client", "process"];
 const CALL: &[&str] = &["call", "calltime", "start", "starttime"];
 const RETURN: &[&str] = &["return", "returntime", "end", "endtime"];
 
@@ -41,13 +43,26 @@ pub(super) struct Record {
     pub events: Vec<(i128, Event)>,
 }
 
+/// What reading a record needs of the rest of its history.
+pub(super) struct Context<'a> {
+    /// The record's index.
+    pub nth: u64,
+    pub is_untimed: bool,
+    pub names: &'a mut Names,
+    /// The form of all times so far.
+    pub time_form: &'a mut Option<Form>,
+    pub unread: &'a mut Unread,
+}
+
 /// Whether the first entry of a history is a whole operation, and not an event.
 pub(super) fn is_record(first: &Entry<'_>) -> bool {
     let has = |role, names| first.peek(role, TOP, names).is_some_and(|it| it.value != Datum::Nil);
     let kind = first.rest.iter().find(|it| it.path == "type");
     let is_whole = match kind.and_then(|it| it.value.name()) {
         None => true,
-        Some(kind) => matches!(kind, "ok" | "fail") && has(Role::Return, RETURN),
+        Some("invoke") => false,
+        // A record's `type` is its outcome or its operation.
+        Some(_) => has(Role::Return, RETURN) || first.rest.iter().all(|it| it.path != "process"),
     };
     (is_whole || first.fields.has(Role::Call)) && has(Role::Call, CALL)
 }
@@ -76,21 +91,15 @@ pub(super) fn lacks_times(line: u64) -> Wrong {
     Wrong { line, why }
 }
 
-/// Reads the `nth` record, of a history with times or without. Its events get that number as their process, because such
-/// histories need not tell clients apart.
-pub(super) fn parse_entry(
-    mut entry: Entry<'_>,
-    (nth, is_untimed): (u64, bool),
-    object: Object,
-    unread: &mut Unread,
-) -> Result<Record, Wrong> {
+/// Reads a record. Its events get its index as their process, because such histories need not tell clients apart.
+pub(super) fn parse_entry(mut entry: Entry<'_>, object: Object, context: Context<'_>) -> Result<Record, Wrong> {
+    let Context { nth, is_untimed, names, time_form, unread } = context;
     let line = entry.line;
-    let client = value_of(entry.first(Role::Client, TOP, CLIENT));
-    let client = client.map(|it| event::process(line, Some(&it)));
-    let client = client.transpose()?;
-    // A process may be named but be no client, as the fault injector `:nemesis` is.
-    let is_from_non_client = client == Some(None);
-    let (called, returned) = if is_untimed { sequential_times(&entry, nth)? } else { times(&mut entry)? };
+    let client = match value_of(entry.first(Role::Client, TOP, CLIENT)) {
+        Some(written) => Some(names.number(line, &written)?),
+        None => None,
+    };
+    let (called, returned) = if is_untimed { sequential_times(&entry, nth)? } else { times(&mut entry, time_form)? };
     open_input(&mut entry);
     let key = value_of(entry.only(Role::Key, REQUEST, &["key"])?);
     let f = name(&mut entry, key.is_some())?;
@@ -122,13 +131,12 @@ pub(super) fn parse_entry(
     };
     let call = (called, event(Kind::Invoke, request));
     let events = match (status, returned) {
-        _ if is_from_non_client => Vec::new(),
         (Kind::Fail, _) => vec![call, (called, event(Kind::Fail, None))],
         (Kind::Ok, Some(at)) => vec![call, (at, event(Kind::Ok, response))],
         _ => vec![call],
     };
     let is_open = status == Kind::Ok && returned.is_none();
-    Ok(Record { client: client.flatten(), is_open, events })
+    Ok(Record { client, is_open, events })
 }
 
 /// Makes the fields of `input` available. An `input` that is no map is the operation's value.
@@ -161,13 +169,20 @@ fn event_values(
 
 /// The name of the operation.
 fn name(entry: &mut Entry<'_>, has_key: bool) -> Result<String, Wrong> {
-    let named = value_of(entry.only(Role::Op, REQUEST, &["f", "op"])?);
+    let mut named = value_of(entry.only(Role::Op, REQUEST, &["f", "op"])?);
+    if named.is_none() && !entry.fields.has(Role::Op) {
+        // Without `op`, a `type` such as "PUT" is the operation, and not its outcome.
+        let kind = entry.peek(Role::Op, REQUEST, &["type"]).and_then(|it| it.value.name());
+        if kind.is_some_and(|kind| event::is_operation(&event::canonical_name(kind))) {
+            named = value_of(entry.first(Role::Op, REQUEST, &["type"]));
+        }
+    }
     let f = match &named {
         // Key-value histories for Porcupine number their operations.
         Some(Datum::Number(code @ 0..3)) if has_key => Some(["get", "put", "append"][*code as usize]),
         named => named.as_ref().and_then(Datum::name),
     };
-    f.map(|f| event::canonical_name(&f.to_lowercase())).ok_or_else(|| {
+    f.map(event::canonical_name).ok_or_else(|| {
         let why = text!(
             "the record names no operation; write `op` as a name, such as \"read\", or beside a `key` as 0 (get), 1 (put) or 2 (append). `--field op=NAME` reads another field",
             "记录没有说明是什么操作；请把 `op` 写成名称，例如 \"read\"，或在有 `key` 时写成 0（get）、1（put）或 2（append）。用 `--field op=字段名` 可以改读别的字段"
@@ -224,24 +239,47 @@ fn is_wrapper(output: &Datum, f: &str) -> bool {
 }
 
 /// The times of the call and, if it is known, of the return.
-fn times(entry: &mut Entry<'_>) -> Result<(i128, Option<i128>), Wrong> {
-    let called = value_of(entry.only(Role::Call, TOP, CALL)?);
-    let returned = value_of(entry.only(Role::Return, TOP, RETURN)?);
-    // The return is `None` if its field is missing, and `Some(None)` if that holds no number.
-    let why = match (called.as_ref().and_then(time), returned.as_ref().map(time)) {
-        (Some(called), None) => return Ok((called, None)),
-        (Some(called), Some(Some(at))) if at >= called => return Ok((called, Some(at))),
-        (Some(_), Some(Some(_))) => text!(
+fn times(entry: &mut Entry<'_>, form: &mut Option<Form>) -> Result<(i128, Option<i128>), Wrong> {
+    let line = entry.line;
+    let Some(called) = value_of(entry.only(Role::Call, TOP, CALL)?) else {
+        let why = text!(
+            "the record lacks its times; write `call` and `return`, as in \"call\": 10, \"return\": 20",
+            "记录缺少时间；请写出 `call` 和 `return`，例如 \"call\": 10, \"return\": 20"
+        );
+        return Err(Wrong { line, why });
+    };
+    let called = ticks(line, &called, form)?;
+    let Some(returned) = value_of(entry.only(Role::Return, TOP, RETURN)?) else {
+        return Ok((called, None));
+    };
+    let returned = ticks(line, &returned, form)?;
+    if returned < called {
+        let why = text!(
             "the operation returns before it is called; correct its times, or leave `return` out if its outcome is unknown",
             "操作的返回早于调用；请改正时间，如果结果未知，请去掉 `return`"
-        ),
-        _ => text!(
-            "the record lacks its times; write `call` and `return` as numbers, as in \"call\": 10, \"return\": 20",
-            "记录缺少时间；请把 `call` 和 `return` 写成数字，例如 \"call\": 10, \"return\": 20"
-        ),
+        );
+        return Err(Wrong { line, why });
+    }
+    Ok((called, Some(returned)))
+}
+
+/// Reads a time, which must have the `form` of those before it.
+fn ticks(line: u64, written: &Datum, form: &mut Option<Form>) -> Result<i128, Wrong> {
+    let Some(time) = Time::read(written) else {
+        let why = text!(
+            "the record lacks its times, since {written} is not one; write a number, or a date and time as in \"2026-03-01T12:00:00.25Z\"",
+            "记录缺少时间，因为 {written} 不是时间；请写成数字，或写成日期加时间，例如 \"2026-03-01T12:00:00.25Z\""
+        );
+        return Err(Wrong { line, why });
     };
-    let line = entry.line;
-    Err(Wrong { line, why })
+    if *form.get_or_insert(time.form) != time.form {
+        let why = text!(
+            "the time {written} cannot be compared with those before it; write all as numbers, or all with `Z` or an offset, or all without",
+            "时间 {written} 无法与之前的时间比较；请全部写成数字，或全部带上 `Z` 或时区偏移，或全部不带"
+        );
+        return Err(Wrong { line, why });
+    }
+    Ok(time.ticks)
 }
 
 /// Makes up times for a history without any, so that its records follow each other in the order of the file.
@@ -254,17 +292,6 @@ fn sequential_times(entry: &Entry<'_>, nth: u64) -> Result<(i128, Option<i128>),
         "这条记录有时间，第一条却没有；请给所有记录都写上时间，或者都不写"
     );
     Err(Wrong { line: entry.line, why })
-}
-
-/// A time in units of 10⁻¹⁸, so that whole numbers and decimals compare exactly.
-fn time(datum: &Datum) -> Option<i128> {
-    // JSON often has numbers of 64 bits as strings.
-    let written = datum.name().map_or_else(|| datum.to_string(), str::to_owned);
-    let (whole, part) = written.split_once('.').unwrap_or((&written, ""));
-    let is_decimal = !whole.is_empty() && part.bytes().all(|digit| digit.is_ascii_digit());
-    // Pad or cut the fraction to 18 digits, and drop the point.
-    let digits = is_decimal.then(|| format!("{whole}{part:0<18.18}"));
-    digits?.parse().ok()
 }
 
 /// How the operation ended. An error alone does not say whether it took effect, and a guess could change the verdict.

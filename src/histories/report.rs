@@ -11,6 +11,7 @@ use crate::strings::HistoryStrings;
 pub const LISTED_MAX: usize = 40;
 const LABEL_CHARS_MAX: usize = 48;
 const KEY_CHARS_MAX: usize = 16;
+const NAME_CHARS_MAX: usize = 40;
 
 /// A paragraph of an explanation.
 pub struct Passage<'a> {
@@ -22,8 +23,10 @@ pub struct Passage<'a> {
 
 /// An operation for display. Its texts have no control characters.
 pub struct Row {
-    /// The client.
+    /// The client's number. A named client gets one from 2⁶³ on.
     pub process: u64,
+    /// The client's name, if the history gives one.
+    pub client_name: Option<String>,
     /// The key, as EDN.
     pub key: Option<String>,
     /// The request, and the answer if that adds anything.
@@ -47,7 +50,11 @@ impl Row {
 
     /// The name of its client.
     pub fn client(&self, lang: Lang) -> String {
-        say!(lang, "process {}", "进程 {}", self.process)
+        let client = match &self.client_name {
+            Some(name) => clipped(name, NAME_CHARS_MAX),
+            None => self.process.to_string(),
+        };
+        say!(lang, "process {client}", "进程 {client}")
     }
 
     /// Its key and its words, short enough for a bar or a button.
@@ -102,6 +109,7 @@ impl Recording {
         let call = &self.calls[index];
         Row {
             process: call.process,
+            client_name: self.names.name(call.process).map(legible),
             key: call.key.as_ref().map(|key| legible(&key.to_string())),
             words: legible(&words(call, lang)),
             called_line: call.called.line,
@@ -118,22 +126,44 @@ impl Recording {
     #[cfg(not(target_arch = "wasm32"))]
     pub(crate) fn size(&self, seconds: f64, lang: Lang) -> String {
         let (all, unknown, ms) = (self.operations(), self.pending(), (seconds * 1_000.0) as u64);
-        say!(
+        let size = say!(
             lang,
             "Operations: {all} ({unknown} with an unknown outcome). Checked in {ms} ms.",
             "共 {all} 个操作，其中 {unknown} 个结果未知；用时 {ms} ms。"
-        )
+        );
+        self.with_left_out(size, lang)
     }
 
     /// The size of the history, and the configurations and time that its search took.
     pub(crate) fn cost(&self, explored: u64, seconds: f64, lang: Lang) -> String {
         let (all, unknown) = (self.operations(), self.pending());
         let ms = (seconds * 1_000.0) as u64;
-        say!(
+        let size = say!(
             lang,
             "Operations: {all} ({unknown} with an unknown outcome). Configurations explored: {explored}, in {ms} ms.",
             "共 {all} 个操作，其中 {unknown} 个结果未知；检查了 {explored} 个中间状态，用时 {ms} ms。"
-        )
+        );
+        self.with_left_out(size, lang)
+    }
+
+    /// Adds to a summary what its count of operations leaves out.
+    fn with_left_out(&self, mut summary: String, lang: Lang) -> String {
+        let (failed, ignored) = (self.failed(), self.ignored());
+        if failed > 0 {
+            summary.push_str(&say!(
+                lang,
+                " Failed, and so left out: {failed}.",
+                "另有 {failed} 个操作失败，没有计入。"
+            ));
+        }
+        if ignored > 0 {
+            summary.push_str(&say!(
+                lang,
+                " Other entries left out, such as faults: {ignored}.",
+                "略过了 {ignored} 条其他记录（如故障）。"
+            ));
+        }
+        summary
     }
 
     /// The number of events before the answer that no order explains, and the line of that answer.

@@ -7,6 +7,7 @@
 
 use super::growing;
 use super::hand::{Described, listed, written};
+use super::names::Names;
 use super::operation::History;
 use crate::checks::linearizable::{Answer, Model, Operation, Part, Set, Value, set};
 use crate::i18n::{Text, text};
@@ -302,7 +303,7 @@ impl Model for SharedSet {
 }
 
 impl Described for SharedSet {
-    fn describe(&self, state: &Members, _: &Input) -> Text {
+    fn describe(&self, state: &Members, _: &Input, _: &Names) -> Text {
         let held = self.values.iter().enumerate().filter(|it| state.has(it.0, self.capacity));
         let members = listed(held.map(|it| written(it.1)));
         text!("the set is [{members}]", "集合为 [{members}]")

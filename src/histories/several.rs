@@ -6,6 +6,7 @@
 
 use super::datum::Datum;
 use super::edn::Wrong;
+use super::model::{LinModel, Object};
 use super::operation::{
     History, check_acknowledgement, check_known, check_single_object, content, error_at_answer, history, is_pair,
     unknown, wrong,
@@ -27,7 +28,7 @@ pub(super) fn set_history(calls: &mut [Call]) -> Result<History<Set>, Wrong> {
             let read = call.end.as_ref().map(|(_, answer)| members(call, answer));
             return Ok((set::Input::Read, read.transpose()?.map(Some)));
         }
-        check_known(call, "set", &["add", "remove", "read"])?;
+        check_known(call, "set", &["add", "remove", "delete", "read"])?;
         check_single_object(call)?;
         let input = match &*call.f {
             "add" => set::Input::Add(value(call)?),
@@ -99,8 +100,22 @@ pub(super) fn bag_history(calls: &mut [Call]) -> Result<History<Bag>, Wrong> {
     Ok((operations, keys))
 }
 
-/// Replaces each `drain` with one concurrent `dequeue` for each value that it returned.
-pub(super) fn without_drains(calls: Vec<Call>) -> Result<Vec<Call>, Wrong> {
+/// Replaces each `drain` of a queue with concurrent `dequeue`s: one for each value that it returned, and one that finds
+/// the queue empty.
+pub(super) fn without_drains(calls: Vec<Call>, model: Object, warn: &mut dyn FnMut(Wrong)) -> Result<Vec<Call>, Wrong> {
+    let is_unordered = model == Object::Of(LinModel::UnorderedQueue);
+    if !is_unordered && model != Object::Of(LinModel::Queue) {
+        return Ok(calls);
+    }
+    // An empty answer ties all values of an unordered queue together, which unknown outcomes make too costly to check.
+    let is_emptiness_checked = !is_unordered || calls.iter().all(|call| call.end.is_some());
+    if !is_emptiness_checked && let Some(drain) = calls.iter().find(|call| call.f == "drain" && call.end.is_some()) {
+        let why = text!(
+            "some outcomes are unknown, so only the values that a `drain` returned are checked, and not that it left the queue empty; a lost value goes unnoticed",
+            "有些操作的结果未知，所以只检查 `drain` 取走的值，不检查队列是否已被取空；丢失的值不会被发现"
+        );
+        warn(wrong(drain, why));
+    }
     let mut all = Vec::new();
     for call in calls {
         if call.f != "drain" {
@@ -114,7 +129,8 @@ pub(super) fn without_drains(calls: Vec<Call>) -> Result<Vec<Call>, Wrong> {
             );
             return Err(wrong(&call, why));
         };
-        all.extend(items.iter().map(|item| Call {
+        let empty: &[Datum] = if is_emptiness_checked { &[Datum::Nil] } else { &[] };
+        all.extend(items.iter().chain(empty).map(|item| Call {
             f: "dequeue".to_owned(),
             argument: Datum::Nil,
             end: Some((*point, item.clone())),

@@ -10,6 +10,7 @@
 
 use super::edn::Wrong;
 use super::event::{Event, Kind};
+use super::names::Names;
 use super::record::Record;
 use crate::i18n::text;
 use std::collections::BTreeMap;
@@ -41,8 +42,8 @@ struct Endpoint {
 }
 
 /// The events in the order of their times. `warning` is set if some client's own order cannot be determined.
-pub(super) fn events(records: Vec<Record>, warning: &mut Option<Wrong>) -> (Vec<Event>, Ties) {
-    let ranks = ranks(&records, warning);
+pub(super) fn events(records: Vec<Record>, names: &Names, warning: &mut Option<Wrong>) -> (Vec<Event>, Ties) {
+    let ranks = ranks(&records, names, warning);
     let mut endpoints = Vec::new();
     for (index, (record, rank)) in records.iter().zip(ranks).enumerate() {
         // A record's first event is its call, and its second, if any, is its end.
@@ -132,7 +133,7 @@ struct Span {
 }
 
 /// The rank of each record. Those that failed have none, nor have those of a client that does several things at once.
-fn ranks(records: &[Record], warning: &mut Option<Wrong>) -> Vec<Option<Rank>> {
+fn ranks(records: &[Record], names: &Names, warning: &mut Option<Wrong>) -> Vec<Option<Rank>> {
     let mut clients: BTreeMap<u64, (Vec<Span>, Vec<_>)> = BTreeMap::new();
     for (nth, record) in records.iter().enumerate() {
         let Some(client) = record.client else {
@@ -160,7 +161,7 @@ fn ranks(records: &[Record], warning: &mut Option<Wrong>) -> Vec<Option<Rank>> {
             };
             if warning.is_none() && answered.iter().any(touches_another) {
                 let line = |span: Span| records[span.record].events[0].1.line;
-                *warning = Some(overlap(client, line(pair[1]), line(pair[0])));
+                *warning = Some(overlap(&names.written(client), line(pair[1]), line(pair[0])));
             }
             continue;
         }
@@ -184,7 +185,7 @@ fn ranks(records: &[Record], warning: &mut Option<Wrong>) -> Vec<Option<Rank>> {
     ranks
 }
 
-fn overlap(client: u64, line: u64, other: u64) -> Wrong {
+fn overlap(client: &str, line: u64, other: u64) -> Wrong {
     let why = text!(
         "client {client} begins this operation before the one at line {other} has ended, so its operations that touch are taken to overlap too; give each thread its own client number to keep their order",
         "客户端 {client} 在第 {other} 行的操作结束之前就发起了这个操作，所以它的首尾相接的操作也按重叠处理；要保持先后顺序，请给每个线程单独的客户端编号"

@@ -263,7 +263,8 @@ impl Tally {
         if may_be_key && understood.is_request && field.value != self.first {
             self.other_key.get_or_insert(line);
         }
-        let needs_no_argument = matches!(understood.f, "acquire" | "release" | "increment" | "decrement");
+        let needs_no_argument = matches!(understood.f, "acquire" | "release" | "increment" | "decrement")
+            || (understood.f == "delete" && understood.has_key);
         let slot = match role {
             Some(Role::Output) if field.within != Within::Input => ANSWER,
             Some(Role::Value) if field.within != Within::Output && !needs_no_argument => ARGUMENT,

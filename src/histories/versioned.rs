@@ -9,6 +9,7 @@ use super::datum::Datum;
 use super::edn::Wrong;
 use super::fields::{Entry, Role, Within};
 use super::hand::{Described, written};
+use super::names::Names;
 use super::operation::{History, Translated, check_known, content, error_at_answer, history, not_empty, wrong};
 use super::pair::Call;
 use crate::checks::linearizable::register::Content;
@@ -114,7 +115,7 @@ impl Model for Versioned {
 }
 
 impl Described for Versioned {
-    fn describe(&self, (held, version): &Self::State, _: &Input) -> Text {
+    fn describe(&self, (held, version): &Self::State, _: &Input, _: &Names) -> Text {
         let value = held.as_ref().map_or_else(|| "nil".to_owned(), written);
         text!("the value is {value} at version {version}", "值为 {value}，版本号为 {version}")
     }

@@ -1,6 +1,7 @@
-//! `netsplit lin`: whether a recorded history meets a consistency model, and why.
+//! `netsplit lin`: whether recorded histories meet a consistency model, and why.
 
 mod report;
+mod several;
 mod weaker;
 
 use super::args::LinArgs;
@@ -13,6 +14,7 @@ use crate::histories::{Fields, LinModel, Marks, Object, Reading, Recording, Refu
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 use report::Checked;
+use serde_json::Value;
 use std::cell::RefCell;
 use std::path::Path;
 use std::time::Instant;
@@ -48,17 +50,36 @@ impl ValueEnum for Object {
     }
 }
 
+/// What the check of one file gave.
+struct Finding {
+    outcome: Outcome,
+    /// With `--json`, the result. Any other form of it has been printed.
+    json: Option<Value>,
+}
+
 pub(super) fn lin(args: &LinArgs, output: &mut Output) -> Result<Outcome, Failure> {
-    let file = legible(&file_words(&args.file));
-    let history = read(args, &file)?;
+    let fields = Fields::parse(&args.field.join(","));
+    let fields = fields.map_err(|why| Failure::Input(format!("--field: {}", why.get(lang()))))?;
+    let [path] = &args.files[..] else {
+        return several::lin(args, &fields, output);
+    };
+    let finding = check_file(path, args, &fields, output)?;
+    if let Some(json) = &finding.json {
+        output.json(json)?;
+    }
+    Ok(finding.outcome)
+}
+
+fn check_file(path: &Path, args: &LinArgs, fields: &Fields, output: &mut Output) -> Result<Finding, Failure> {
+    let history = read(path, args, fields)?;
     match args.consistency {
-        Consistency::Linearizable => linearizable(args, (&history, &file), output),
-        Consistency::Sequential => weaker::lin(Weaker::Sequential, args, (&history, &file), output),
-        Consistency::Causal => weaker::lin(Weaker::Causal, args, (&history, &file), output),
+        Consistency::Linearizable => linearizable(args, (&history, path), output),
+        Consistency::Sequential => weaker::lin(Weaker::Sequential, args, (&history, path), output),
+        Consistency::Causal => weaker::lin(Weaker::Causal, args, (&history, path), output),
     }
 }
 
-fn linearizable(args: &LinArgs, (history, file): (&Recording, &str), output: &mut Output) -> Result<Outcome, Failure> {
+fn linearizable(args: &LinArgs, (history, file): (&Recording, &Path), output: &mut Output) -> Result<Finding, Failure> {
     let began = Instant::now();
     // A negative verdict is printed from within the check, before the slower search for its explanation.
     let shared_output = RefCell::new(&mut *output);
@@ -71,8 +92,9 @@ fn linearizable(args: &LinArgs, (history, file): (&Recording, &str), output: &mu
     let report = within_limits(args, &on_failure, |limits| history.check(limits));
     printed.into_inner()?;
     let checked = Checked { file, args, history, explored: report.explored, seconds: began.elapsed().as_secs_f64() };
+    let mut json = None;
     if args.json {
-        output.json(&checked.json(&report.verdict))?;
+        json = Some(checked.json(&report.verdict));
     } else if args.svg {
         output.line(&history.svg(Marks::Verdict(&report.verdict), lang()))?;
         if let Verdict::GaveUp(bound) = report.verdict {
@@ -81,11 +103,12 @@ fn linearizable(args: &LinArgs, (history, file): (&Recording, &str), output: &mu
     } else {
         checked.print(&report.verdict, output)?;
     }
-    Ok(match report.verdict {
+    let outcome = match report.verdict {
         Verdict::Linearizable(_) => Outcome::Held,
         Verdict::Not(_) => Outcome::Violated,
         Verdict::GaveUp(_) => Outcome::Undecided,
-    })
+    };
+    Ok(Finding { outcome, json })
 }
 
 /// Checks a history within the bounds that the options set.
@@ -104,27 +127,31 @@ fn within_limits<T>(args: &LinArgs, on_failure: &dyn Fn(), check: impl FnOnce(&L
     check(&limits)
 }
 
-fn at_line(file: &str, Wrong { line, why }: Wrong) -> String {
-    let why = why.get(lang());
+/// A file's name for people.
+fn name(file: &Path) -> String {
+    legible(&file_words(file))
+}
+
+fn at_line(file: &Path, Wrong { line, why }: Wrong) -> String {
+    let (file, why) = (name(file), why.get(lang()));
     say!("{file}, line {line}: {why}", "{file}，第 {line} 行：{why}")
 }
 
 /// Reads the history and prints its warnings.
-fn read(args: &LinArgs, file: &str) -> Result<Recording, Failure> {
+fn read(file: &Path, args: &LinArgs, fields: &Fields) -> Result<Recording, Failure> {
     let at = |wrong| at_line(file, wrong);
-    let fields = Fields::parse(&args.field.join(","));
     let options = Reading {
         model: args.model,
         initial: args.initial.as_deref(),
-        fields: &fields.map_err(|why| Failure::Input(format!("--field: {}", why.get(lang()))))?,
+        fields,
         needs_times: matches!(args.consistency, Consistency::Linearizable),
     };
-    let read = Recording::read_as(&load(&args.file)?, &options, &mut |warning| warn(&at(warning)));
+    let read = Recording::read_as(&load(file)?, &options, &mut |warning| warn(&at(warning)));
     read.map_err(|refusal| {
         Failure::Input(match refusal {
             Refusal::History(wrong) => at(wrong),
             Refusal::Initial(why) => format!("--initial: {}", why.get(lang())),
-            Refusal::Empty => no_operation(file),
+            Refusal::Empty => no_operation(&name(file)),
         })
     })
 }

@@ -9,11 +9,12 @@ use crate::cli::words::{lang, say};
 use crate::histories::{LISTED_MAX, Passage, Recording};
 use serde_json::{Value, json};
 use std::io;
+use std::path::Path;
 use unicode_width::UnicodeWidthStr;
 
 /// A history that was checked.
 pub(super) struct Checked<'a> {
-    pub file: &'a str,
+    pub file: &'a Path,
     pub args: &'a LinArgs,
     pub history: &'a Recording,
     /// The configurations that the check explored.
@@ -23,14 +24,14 @@ pub(super) struct Checked<'a> {
 }
 
 /// Prints a negative verdict at once, because its explanation can take much longer.
-pub(super) fn print_failure(file: &str, args: &LinArgs, output: &mut Output) -> io::Result<()> {
+pub(super) fn print_failure(file: &Path, args: &LinArgs, output: &mut Output) -> io::Result<()> {
     let verdict = output.paint(&say!("not linearizable", "不可线性化"), Colour::Bad);
     output.line(&headline(&verdict, file, args))?;
     output.flush()
 }
 
-pub(super) fn headline(verdict: &str, file: &str, args: &LinArgs) -> String {
-    let model = args.model.name();
+pub(super) fn headline(verdict: &str, file: &Path, args: &LinArgs) -> String {
+    let (file, model) = (super::name(file), args.model.name());
     say!("{verdict}  {file}, {model}", "{verdict}  {file}，{model}")
 }
 
@@ -70,11 +71,7 @@ impl Checked<'_> {
 
     /// Says why there is no verdict.
     pub fn undecided(&self, bound: Bound) -> String {
-        let level = match self.args.consistency {
-            Consistency::Linearizable => say!("linearizable", "可线性化"),
-            Consistency::Sequential => say!("sequentially consistent", "满足顺序一致性"),
-            Consistency::Causal => say!("causally consistent", "满足因果一致性"),
-        };
+        let level = self.args.consistency.words();
         match option(bound) {
             Some(option) => say!(
                 "It is not known whether the history is {level}. A larger `--{option}` searches further.",
@@ -112,15 +109,9 @@ impl Checked<'_> {
     /// The JSON fields that all consistency levels share: see `cli/json.rs`. `holds` is the verdict, or the limit that
     /// stopped the search.
     pub fn json_without_proof(&self, holds: Result<bool, Bound>) -> Value {
-        // Scripts read this name: it is the same in every language.
-        let path = self.args.file.display().to_string();
-        let level = match self.args.consistency {
-            Consistency::Linearizable => "linearizable",
-            Consistency::Sequential => "sequential",
-            Consistency::Causal => "causal",
-        };
+        let level = self.args.consistency.id();
         json!({
-            "file": if path == "-" { "standard input" } else { &path },
+            "file": json_name(self.file),
             "model": self.args.model.name(),
             "consistency": level,
             "verdict": match holds {
@@ -131,6 +122,8 @@ impl Checked<'_> {
             "events": self.history.events(),
             "operations": self.history.operations(),
             "pending": self.history.pending(),
+            "failed": self.history.failed(),
+            "ignored": self.history.ignored(),
             "configurations": self.explored,
             "limit": self.args.limit,
             "bound": holds.err().map(|bound| option(bound).unwrap_or("interrupted")),
@@ -170,14 +163,43 @@ impl Checked<'_> {
 
     fn json_call(&self, index: usize) -> Value {
         let row = self.history.row(index, lang());
+        let process = match &row.client_name {
+            Some(name) => json!(name),
+            None => json!(row.process),
+        };
         json!({
-            "process": row.process,
+            "process": process,
             "key": row.key,
             "words": row.words,
             "called_line": row.called_line,
             "returned_line": row.returned_line,
         })
     }
+}
+
+impl Consistency {
+    /// Its name in JSON.
+    pub(super) fn id(self) -> &'static str {
+        match self {
+            Self::Linearizable => "linearizable",
+            Self::Sequential => "sequential",
+            Self::Causal => "causal",
+        }
+    }
+
+    /// What a history is that meets it.
+    pub(super) fn words(self) -> String {
+        match self {
+            Self::Linearizable => say!("linearizable", "可线性化"),
+            Self::Sequential => say!("sequentially consistent", "满足顺序一致性"),
+            Self::Causal => say!("causally consistent", "满足因果一致性"),
+        }
+    }
+}
+
+/// A file's name for scripts, which is the same in every language.
+pub(super) fn json_name(file: &Path) -> String {
+    if file == Path::new("-") { "standard input".to_owned() } else { file.display().to_string() }
 }
 
 /// The option that set a bound; `None` when Ctrl-C ended the search.

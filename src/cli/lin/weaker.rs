@@ -5,11 +5,12 @@ use super::super::output::{Colour, Output};
 use super::super::words::lang;
 use super::super::{Failure, Outcome, warn};
 use super::report::{Checked, headline, initial_advice};
-use super::{at_line, within_limits};
+use super::{Finding, at_line, within_limits};
 use crate::checks::consistency::{Anomaly, Report, Verdict};
 use crate::checks::linearizable::{self, Bound, Limits};
 use crate::histories::{Recording, Weaker, Wrong};
 use serde_json::{Value, json};
+use std::path::Path;
 use std::time::Instant;
 
 /// The budget of the first, short search, in configurations per operation.
@@ -20,9 +21,9 @@ const FIRST_SEARCH_CLIENTS_MAX: usize = 32;
 pub(super) fn lin(
     level: Weaker,
     args: &LinArgs,
-    (history, file): (&Recording, &str),
+    (history, file): (&Recording, &Path),
     output: &mut Output,
-) -> Result<Outcome, Failure> {
+) -> Result<Finding, Failure> {
     let began = Instant::now();
     let report = within_limits(args, &|| (), |limits| check(level, history, limits));
     let Report { verdict, explored } = report.map_err(|it| Failure::Input(at_line(file, it)))?;
@@ -32,8 +33,9 @@ pub(super) fn lin(
         Verdict::Violated(..) => (Ok(false), Outcome::Violated),
         Verdict::GaveUp(bound) => (Err(bound), Outcome::Undecided),
     };
+    let mut json = None;
     if args.json {
-        output.json(&with_proof(checked.json_without_proof(holds), level, &verdict, &checked))?;
+        json = Some(with_proof(checked.json_without_proof(holds), level, &verdict, &checked));
     } else if args.svg {
         output.line(&history.svg_weaker(level, &verdict, lang()))?;
         if let Err(bound) = holds {
@@ -48,7 +50,7 @@ pub(super) fn lin(
         let proof = history.explain_weaker((level, &verdict), &initial_advice, lang());
         checked.print_proof(&proof, output)?;
     }
-    Ok(outcome)
+    Ok(Finding { outcome, json })
 }
 
 /// Checks in up to three stages: a short search at `level`, a search for a linearization, and the full search at

@@ -3,6 +3,7 @@
 //! The checkers of sequential and causal consistency take a list of [`Access`]es, whose keys and values are numbers.
 //! They ignore time, so only the order among each client's accesses matters.
 
+use super::super::names::Names;
 use super::super::operation::{self, content};
 use super::super::pair::Call;
 use super::super::{LinModel, Object, Recording, Wrong};
@@ -87,7 +88,7 @@ impl Recording {
                     && overlaps(before, index)
                     && !is_ranked_before(before, index)
                 {
-                    return Err(overlap(call(before), call(index)));
+                    return Err(overlap(call(before), call(index), &self.names));
                 }
                 if call(index).end.is_some() {
                     last_answered = Some(index);
@@ -118,8 +119,8 @@ fn unsupported_operation(call: &Call) -> Wrong {
     Wrong { line, why }
 }
 
-fn overlap(before: &Call, call: &Call) -> Wrong {
-    let (client, other, line) = (call.process, before.called.line, call.called.line);
+fn overlap(before: &Call, call: &Call, names: &Names) -> Wrong {
+    let (client, other, line) = (names.written(call.process), before.called.line, call.called.line);
     let why = text!(
         "client {client} begins this operation before the one at line {other} has ended, so their order is not known; give each thread its own client number",
         "客户端 {client} 在第 {other} 行的操作结束之前就发起了这个操作，两者的先后无法确定；请给每个线程单独的客户端编号"

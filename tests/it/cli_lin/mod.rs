@@ -5,13 +5,17 @@
 //! 1 if it is not, 2 if it is refused, and 3 if the search gave up.
 
 mod cases;
+mod delete;
 mod fields;
 mod fuzz;
 mod given;
 mod known;
 mod large;
+mod left_out;
 mod levels;
 mod made;
+mod records;
+mod several;
 mod shown;
 mod timeouts;
 mod touching;
@@ -48,6 +52,15 @@ fn check(model: &str, history: &str, is_linearizable: bool) {
     assert_eq!(status, Some(expect), "{model}: {history}");
     assert_eq!(value["witness"].is_array(), is_linearizable);
     assert_eq!(value["counterexample"].is_object(), !is_linearizable);
+}
+
+/// Checks the exit status of a history, and that a warning holds `expect`.
+#[track_caller]
+fn warned(model: &str, history: &str, status: i32, expect: &str) {
+    let output = lin(&["--model", model, "-"], history);
+    let warnings = text(&output.stderr);
+    assert_eq!(output.status.code(), Some(status), "{history}: {warnings}");
+    assert!(warnings.contains(expect), "{history}: {warnings}");
 }
 
 #[test]
