@@ -110,8 +110,8 @@ fn prospect(world: &World<Consensus>, unhindered: &[NodeId], lang: Lang) -> Opti
         ),
         Mode::Rounds => say!(
             lang,
-            "{who} has not decided. In each phase, it goes on with the first message that it gets.",
-            "{who} 还没有决定。在每个阶段，它一收到第一条消息就继续。"
+            "{who} has not decided. To finish a phase, it needs to hear only one other node.",
+            "{who} 还没有决定。它只要收到另一个节点的消息，就能完成一个阶段。"
         ),
     })
 }

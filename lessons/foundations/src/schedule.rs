@@ -4,6 +4,7 @@
 //! hears first in each of the two phases. That makes 2³ × 2³ = 64 schedules. The other messages come too late to matter.
 
 use crate::protocol::{Bit, Consensus, Disk, Message, Mode, NODES, Node, Request, Tie, Variant};
+use engine::protocols::Edition;
 use engine::sim::{Cx, Effects, Lie, Micros, NodeId, Protocol, Random};
 
 /// For each node, the node whose message it gets first in a phase.
@@ -24,7 +25,8 @@ impl Cluster {
     pub fn new(values: [Bit; 3], tie: Tie, seed: u64) -> Self {
         // No timer ever fires here.
         let (timeout, repeat_after) = (Micros::ZERO, Micros::ZERO);
-        let consensus = Consensus { mode: Mode::Rounds, values, tie, timeout, repeat_after, variant: Variant::None };
+        let (variant, edition) = (Variant::None, Edition::NEWEST);
+        let consensus = Consensus { mode: Mode::Rounds, values, tie, timeout, repeat_after, variant, edition };
         let mut cluster =
             Self { consensus, nodes: Default::default(), sent: [None; 3], random: Random::stream(seed, 0) };
         for id in NODES {

@@ -42,7 +42,7 @@ const STARTS: [[Bit; 3]; 4] = [[0, 1, 1], [1, 0, 0], [0, 0, 0], [1, 1, 1]];
 const REPEAT_AFTER_DELAYS: u64 = 6;
 
 #[rustfmt::skip]
-static PARAMS: [Param; 6] = [
+static PARAMS: [Param; 7] = [
     param!("mode",
         among [
             "all" => ("Wait for all values", "等待所有的值"),
@@ -81,6 +81,11 @@ static PARAMS: [Param; 6] = [
     param!("variant", variants VARIANTS,
         help: ("Leaves out one rule of the rounds, so that you can see what it is for.", "去掉多轮算法的一条规则，看看它为何存在。")),
     param!(latency 1..=1_000, default: 100),
+    param!(edition, newest: 2,
+        help: (
+            "In edition 1, nodes with a coin skip to later phases, so a network that sees the coins can prevent a decision for ever.",
+            "在第 1 版中，有硬币的节点会跳到更靠后的阶段，所以能看到硬币的网络可以永远阻止决定。",
+        )),
 ];
 
 impl Lesson for This {
@@ -106,6 +111,7 @@ impl Lesson for This {
             timeout: chosen.ms("timeout_ms"),
             repeat_after: Micros(REPEAT_AFTER_DELAYS * chosen.ms("latency_ms").0),
             variant: chosen.place(VARIANT, VARIANT_BY_CHOICE),
+            edition: params.edition(&PARAMS),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

@@ -11,8 +11,8 @@ const TWO_TIE: (&str, &str) = (
     "另外两个节点如果各自保留自己的值，就可能永远打平",
 );
 const FIXED_RULE: (&str, &str) = (
-    "whom each node hears first can keep a fixed rule for ties from ever deciding",
-    "各节点先收到谁的消息，可能使固定的平局规则永远无法做出决定",
+    "a network that chooses whom each node hears first can defeat a fixed rule for ties",
+    "网络只要能左右各节点先收到谁的消息，就能击败固定的平局规则",
 );
 
 pub fn declared(world: &World<Consensus>, pace: Micros) -> Tolerance<Consensus> {
@@ -22,6 +22,7 @@ pub fn declared(world: &World<Consensus>, pace: Micros) -> Tolerance<Consensus> 
     let one_down = || Faulty::among(&NODES, 1).down();
     match mode {
         Mode::All => Tolerance::of([any_slow()]).not(Lasting::Down, NEEDS_ALL).not(Lasting::Cut, NEEDS_ALL),
+        // The search asks every node to begin, so even one that hears nobody decides at its timeout.
         Mode::Timeout => Tolerance::of([Faulty::among(&NODES, 2).down().cut(&NODES), any_slow()]),
         // A node that hears nobody cannot decide, so only one link is cut.
         Mode::Rounds if tie == Tie::Coin || !can_tie => Tolerance::of([one_down(), any_slow()])

@@ -2,7 +2,7 @@
 
 use crate::FoundationsLesson as This;
 use crate::decisions::name;
-use crate::protocol::{Consensus, Message, Note, Request, Timer};
+use crate::protocol::{Consensus, Message, Note, Phase, Position, Request, Timer};
 use crate::view::chip;
 use engine::i18n::{Lang, say};
 use engine::sim::World;
@@ -19,12 +19,12 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             label: ("yours? mine", "你的呢？我的是"), chip: chip(Some(*value)),
             description: ("my value is {value}; what is yours?", "我的值是 {value}，你的呢？"),
         }
-        Message::Report { round, value } => {
+        Message::Report { round, value } | Message::Kept(Position { round, value, phase: Phase::Reported }) => {
             kind: Data, exchange: Asks, letters: "R", handler: "on_report",
             label: ("report", "报告"), chip: chip(Some(*value)),
             description: ("report of {value} in round {round}", "第 {round} 轮报告 {value}"),
         }
-        Message::Proposal { round, value } => {
+        Message::Proposal { round, value } | Message::Kept(Position { round, phase: Phase::Proposed(value), .. }) => {
             kind: Vote, exchange: Asks, letters: "Pr", handler: "on_proposal",
             label: ("proposal", "提议"), chip: chip(*value),
             description: ("proposal of “{}” in round {round}", "第 {round} 轮提议“{}”", chip(*value).0),

@@ -26,15 +26,19 @@
 //! - A node with a new disk may say something else in a phase, so nothing is promised after a disk is lost.
 //!
 //! # What is decided here
-//! The paper's network loses nothing, and its nodes never restart. To survive both, nodes here repeat their messages, keep
-//! their round on disk, and skip to a later phase when they hear of it. A node that has decided tells the others, and
-//! stops; in the paper it goes on with the rounds. The paper's rule for ties is the coin.
+//! The paper's network loses nothing, and its nodes never restart. To survive both, nodes here repeat their messages, and
+//! keep their round on disk. A node that has decided tells the others, and stops; in the paper it goes on with the rounds.
+//!
+//! The paper's rule for ties is the coin. Nodes that have one go through every phase, as `catch_up.rs` describes. With a
+//! fixed rule, a node that is behind skips to the phase that it hears of.
 //!
 //! [paper]: https://doi.org/10.1145/800221.806707
 
+mod catch_up;
 mod gather;
 mod rounds;
 
+use engine::protocols::Edition;
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 use serde::{Deserialize, Serialize};
 
@@ -91,6 +95,7 @@ pub struct Consensus {
     /// How long a node waits for an answer before it repeats its message.
     pub repeat_after: Micros,
     pub variant: Variant,
+    pub edition: Edition,
 }
 
 /// What a node has in its memory.
@@ -98,6 +103,10 @@ pub struct Consensus {
 pub struct Node {
     /// What each node has told it, itself included: its starting value, or in [`Mode::Rounds`] its decision.
     pub heard: [Option<Bit>; 3],
+    /// The [`Message::Kept`] of phases that it has not reached, in the order of their arrival.
+    pub early: Vec<Position>,
+    /// The round of each node's last message. That node needs nothing of earlier rounds.
+    pub last_rounds: [u32; 3],
 }
 
 /// What survives a crash.
@@ -107,13 +116,15 @@ pub struct Disk {
     pub has_begun: bool,
     /// `None` before the first round, and in the other algorithms.
     pub position: Option<Position>,
+    /// With a coin: its reports and proposals, in order and without a gap.
+    pub said: Vec<Message>,
     /// Whether it was told to settle ties with a coin, whatever the setting is.
     pub tosses_coin: bool,
     pub decision: Option<Bit>,
 }
 
 /// Where a node stands in the rounds.
-#[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct Position {
     /// From 1.
     pub round: u32,
@@ -124,7 +135,7 @@ pub struct Position {
 }
 
 /// The two halves of a round.
-#[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Phase {
     /// The node has reported its value, and waits for another report.
     Reported,
@@ -144,6 +155,8 @@ pub enum Message {
     Proposal { round: u32, value: Option<Bit> },
     /// The sender's decision.
     Decided { value: Bit, asks: bool },
+    /// A report or a proposal whose sender has kept the one before it, and can repeat that. So no node skips to it.
+    Kept(Position),
 }
 
 /// What a node waits for.
@@ -227,6 +240,7 @@ impl Protocol for Consensus {
         let mut node = Node::default();
         if self.variant == Variant::Forgets {
             disk.position = None;
+            disk.said.clear();
         }
         if disk.has_begun {
             let asks = true;
@@ -246,6 +260,11 @@ impl Protocol for Consensus {
             Message::Report { round, value } => self.on_report(disk, round, value, cx),
             Message::Proposal { round, value } => self.on_proposal(node, disk, round, value, cx),
             Message::Decided { value, asks } => self.on_decided(node, disk, (from, value), asks, cx),
+            Message::Kept(position) => node.put_aside(position),
+        }
+        if let Some(round) = message.round() {
+            node.last_rounds[from.index()] = round;
+            self.catch_up(node, disk, cx);
         }
     }
 
@@ -253,7 +272,7 @@ impl Protocol for Consensus {
         let asks = true;
         match (timer, disk.position) {
             (Timer::Timeout, _) => self.on_timeout(node, disk, cx),
-            (Timer::Repeat, Some(position)) if disk.decision.is_none() => self.enter(disk, position, cx),
+            (Timer::Repeat, Some(position)) if disk.decision.is_none() => self.repeat(node, disk, position, cx),
             (Timer::Repeat, _) => self.tell_unheard(node, asks, cx),
         }
     }
@@ -283,7 +302,7 @@ impl Consensus {
         let value = self.values[cx.me().index()];
         if self.mode == Mode::Rounds && disk.decision.is_none() {
             let first = Position { round: 1, value, phase: Phase::Reported };
-            return self.enter(disk, disk.position.unwrap_or(first), cx);
+            return self.repeat(node, disk, disk.position.unwrap_or(first), cx);
         }
         node.heard[cx.me().index()] = if self.mode == Mode::Rounds { disk.decision } else { Some(value) };
         self.tell_unheard(node, asks, cx);
@@ -316,6 +335,17 @@ impl Consensus {
         }
         if node.unheard().next().is_none() {
             cx.disarm(Timer::Repeat);
+        }
+    }
+}
+
+impl Message {
+    /// The round of a report or a proposal.
+    fn round(&self) -> Option<u32> {
+        match *self {
+            Self::Report { round, .. } | Self::Proposal { round, .. } => Some(round),
+            Self::Kept(position) => Some(position.round),
+            Self::Value { .. } | Self::Decided { .. } => None,
         }
     }
 }

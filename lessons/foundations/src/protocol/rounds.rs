@@ -6,8 +6,9 @@
 //! 1. It *reports* its value. If both reports agree, it *proposes* that value, and otherwise "?".
 //! 2. Two proposals of a value decide it. One is adopted for the next round. With two "?", the rule for ties applies.
 //!
-//! A node that hears of a later phase skips to it, and says the same as that message. That is safe: the node has said
-//! nothing in that phase yet, and it adds no report or proposal that the phase does not already have.
+//! With a fixed rule for ties, a node that hears of a later phase skips to it, and says the same as that message. That is
+//! safe: the node has said nothing in that phase yet, and it adds no report or proposal that the phase does not already
+//! have. With coins no node skips, and `catch_up.rs` says why.
 
 use super::{Bit, Consensus, Disk, Message, NODES, Node, Note, Phase, Position, Tie, Timer, Variant};
 use engine::sim::{Cx, NodeId};
@@ -18,9 +19,13 @@ impl Consensus {
         disk.position = Some(position);
         let Position { round, value, phase } = position;
         let message = match phase {
+            _ if !disk.said.is_empty() => Message::Kept(position),
             Phase::Reported => Message::Report { round, value },
             Phase::Proposed(value) => Message::Proposal { round, value },
         };
+        if self.keeps_messages(disk) {
+            disk.said.push(message);
+        }
         send_to_others(message, cx);
         cx.arm(Timer::Repeat, self.repeat_after);
     }
@@ -73,6 +78,8 @@ impl Consensus {
 
     fn skip_to(&self, disk: &mut Disk, position: Position, cx: &mut Cx<Self>) {
         cx.note(Note::Skipped { round: position.round });
+        // It has nothing to repeat for the phases in between, so others must be able to skip them too.
+        disk.said.clear();
         self.enter(disk, position, cx);
     }
 

@@ -1,6 +1,8 @@
 //! The tests that every lesson passes, and this lesson's known answers.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod coin;
+
 use engine::checks::{Verdict, Watch};
 use engine::i18n::Lang;
 use engine::sim::{NodeId, What};
@@ -129,8 +131,12 @@ fn after_a_crash_two_nodes_that_keep_their_values_tie_for_ever_and_now_says_so()
 /// Each of the 64 ways to cut links in one direction, with and without a crash, and with one node that begins.
 #[test]
 fn now_says_that_a_node_goes_on_only_if_it_does() {
+    check_who_is_called_stuck(given!["mode" = "rounds", "tie" = "zero"]);
+    check_who_is_called_stuck(given!["mode" = "rounds", "tie" = "coin"]);
+}
+
+fn check_who_is_called_stuck(settings: &[kit::Setting]) {
     const LINKS: [&str; 6] = ["N1>N2", "N1>N3", "N2>N1", "N2>N3", "N3>N1", "N3>N2"];
-    let settings = given!["mode" = "rounds", "tie" = "zero"];
     let others = "2ms request N2 begin; 2ms request N3 begin; ";
     let continuations = [String::new(), others.to_owned(), format!("{others}3ms crash N3; ")];
     for (cuts, then) in (0..64).flat_map(|cuts| continuations.iter().map(move |then| (cuts, then))) {
