@@ -473,10 +473,10 @@ pub(super) struct HashArgs {
 }
 
 /// The forms of histories, for `netsplit lin --help`.
-const HISTORIES: &str = r#"A history is a list of events in the order in which they happened. In each event a process (a number)
-invokes an operation, or learns how the one that it invoked ended: ok (done), fail (it did not happen)
-or info (unknown: it may take effect at any later time, or never). A process does one thing at a time.
-After info its client continues as another process. Other processes (:nemesis) are ignored.
+const HISTORIES: &str = r#"A history is a list of events in the order in which they happened. In each event a process (a number or a
+name) invokes an operation, or learns how the one that it invoked ended: ok (done), fail (it did not
+happen) or info (unknown: it may take effect at any later time, or never). A process does one thing at a
+time. After info a numbered client continues under another number. Faults (:nemesis) are only counted.
 
 Jepsen's log, in any layout that it has had; it may contain other lines:
   INFO  jepsen.util - 0 :invoke :write 3
@@ -485,23 +485,23 @@ EDN, maps one after another or in a vector; or vectors of process, type, f and v
   {:process 0, :type :invoke, :f :put, :key "a", :value "x"}
 JSON, objects one after another or in an array:
   {"process": 0, "type": "ok", "f": "cas", "value": [1, 2]}
-Or one record for each operation, with the times of its call and return:
+Or one record for each operation, with the times of its call and return as numbers or in ISO 8601:
   {"client": 1, "op": "get", "key": "a", "call": 30, "output": "x", "return": 40}
 A warning lists the fields that were not read. If one may decide the verdict, the history is refused
 until --field says what it is.
 
 The models, the f that each supports, and the meaning of value:
-  register      read (what was read, null for nothing), write
+  register      read (what was read, null for nothing), write, delete
   cas-register  also cas: [FROM, TO]; ok with false means compared, but not set
-  kv            get, put, append (text), cas; each key is checked separately. The key is `key`, or
-                comes with the value: [KEY, VALUE]. Empty text counts as no value.
+  kv            get, put, append (text), cas, delete; each key is checked separately. The key is `key`,
+                or comes with the value: [KEY, VALUE]. Empty text counts as no value.
   versioned-kv  get, put, with `version` and `err` (OK, ErrVersion, ErrNoKey, ErrMaybe), as in MIT 6.5840
   lock          acquire, release (by its holder); no value
   reentrant-lock, semaphore   the same; --initial says how many permits a semaphore has
   fenced-lock   acquire answers with a token, which is larger than all before it
   queue         enqueue, dequeue (what was taken, null for empty); first in, first out
   unordered-queue   the same in any order. `drain` answers with a list of all that was left
-  set           add, remove, read (the list of its members)
+  set           add, remove (or delete), read (the list of its members)
   counter       add, increment, decrement (by value, or by 1), read
   bank          transfer {:from 0, :to 1, :amount 5}, which is refused when there is less;
                 read (a map of balances, or their total). --initial gives the first balances
@@ -510,13 +510,14 @@ With the other models too, a `key` can say which of several objects is meant.
 Knossos takes a read of null as a read whose answer is not known. Here null means that there was nothing.
 
 Exit status: 0 if the history meets the level, 1 if it does not, 2 for invalid usage or input, 3 if the
-check gave up at the limit without a result."#;
+check gave up at the limit without a result. For several files it is the first of 2, 1, 3 and 0 that any has."#;
 
 #[derive(clap::Args, Debug)]
 #[command(after_help = HISTORIES)]
 pub(super) struct LinArgs {
-    /// The history; `-` reads standard input.
-    pub file: PathBuf,
+    /// The history, or several, each of which gets its own verdict; `-` reads standard input.
+    #[arg(required = true, value_name = "FILE")]
+    pub files: Vec<PathBuf>,
     /// The kind of object that the clients used.
     #[arg(long, value_enum)]
     pub model: Object,

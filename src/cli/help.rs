@@ -238,7 +238,7 @@ const ARGUMENTS: &[(&str, &str, &str)] = &[
         "节点带有权重：文件的每一行写名字和一个整数（rendezvous、maglev、ketama）。",
     ),
     ("lin", "model", "客户端使用的对象：register、cas-register、kv、lock、reentrant-lock、fenced-lock、semaphore、queue、unordered-queue、set、counter、bank 或 versioned-kv。"),
-    ("lin", "file", "历史文件；`-` 表示从标准输入读取。"),
+    ("lin", "files", "历史文件，可以有多个，每个各得一个结论；`-` 表示从标准输入读取。"),
     (
         "lin",
         "limit",
@@ -296,10 +296,10 @@ const SCHEMES: &str = r#"H(text, seed) 是 text 各字节的 XXH64；H(text) 即
 文本输出会把制表符以外的控制字符替换为 U+FFFD；需要原样的键时请用 --json。"#;
 
 /// The text that follows the help for `lin`.
-const HISTORIES: &str = r#"历史是按发生顺序排列的事件。每个事件属于一个进程（用数字表示）：它发起一个操作（invoke），
+const HISTORIES: &str = r#"历史是按发生顺序排列的事件。每个事件属于一个进程（用数字或名字表示）：它发起一个操作（invoke），
 或者得知所发起的操作如何结束：ok 表示完成；fail 表示没有发生；info 表示结果未知，之后任何时刻
-都可能生效，也可能永远不会。一个进程同一时刻只做一件事；得到 info 之后，客户端以新的进程号继续。
-其他进程（:nemesis）会被忽略。
+都可能生效，也可能永远不会。一个进程同一时刻只做一件事；得到 info 之后，用数字表示的客户端
+以新的进程号继续。故障（:nemesis）只计数，不检查。
 
 Jepsen 的日志，历来的各种写法都可以，也可以夹杂其他行：
   INFO  jepsen.util - 0 :invoke :write 3
@@ -308,14 +308,14 @@ EDN，一个接一个的映射，或放在一个向量里；也可以是依次�
   {:process 0, :type :invoke, :f :put, :key "a", :value "x"}
 JSON，一个接一个的对象，或放在一个数组里：
   {"process": 0, "type": "ok", "f": "cas", "value": [1, 2]}
-也可以每个操作写一条记录，带上调用和返回的时间：
+也可以每个操作写一条记录，带上调用和返回的时间（数字或 ISO 8601 格式）：
   {"client": 1, "op": "get", "key": "a", "call": 30, "output": "x", "return": 40}
 没有读取的字段会被列出。如果其中某个可能决定结论，须先用 --field 说明它是什么，才会检查。
 
 各个模型支持的 f，以及 value 的含义：
-  register      read（读到的值，null 表示没有值）、write
+  register      read（读到的值，null 表示没有值）、write、delete
   cas-register  另有 cas：[旧值 新值]；ok 且值为 false 表示比较过，但没有设置
-  kv            get、put、append（字符串）、cas；各个键分别检查。键写在 key 里，
+  kv            get、put、append（字符串）、cas、delete；各个键分别检查。键写在 key 里，
                 或随值给出：[键 值]。空字符串等同于没有值。
   versioned-kv  get、put，带有 version 和 err（OK、ErrVersion、ErrNoKey、ErrMaybe），同 MIT 6.5840
   lock          acquire、release（由持有者释放）；没有 value
@@ -323,7 +323,7 @@ JSON，一个接一个的对象，或放在一个数组里：
   fenced-lock   acquire 的答复是一个令牌，比之前的都大
   queue         enqueue、dequeue（取出的值，null 表示队列为空）；先进先出
   unordered-queue   同上，但不保证顺序；drain 的答复是剩余的全部值
-  set           add、remove、read（全部元素的列表）
+  set           add、remove（或 delete）、read（全部元素的列表）
   counter       add、increment、decrement（按给出的值，不写则为 1）、read
   bank          transfer {:from 0, :to 1, :amount 5}，余额不足时会被拒绝；read（各账户的余额，或总额）。
                 各账户最初的余额由 --initial 给出
@@ -332,7 +332,7 @@ JSON，一个接一个的对象，或放在一个数组里：
 Knossos 把读到 null 当作不知道读到了什么；这里 null 表示其中没有值。
 
 退出状态：0 表示满足所选级别，1 表示不满足，2 表示用法或输入有误，3 表示检查到达上限后放弃，
-两者都无法断定。"#;
+两者都无法断定。有多个文件时，按 2、1、3、0 的顺序，取第一个在各文件中出现的状态。"#;
 
 /// The command with its help in the language that was chosen.
 pub(super) fn in_language(command: Command) -> Command {

@@ -80,12 +80,14 @@
 //! `language`, `from`, `to`, and their submissions have `property` and `link` (of the failure, or else of the program).
 //!
 //! `lin`: `file`, `model`, `verdict` (`linearizable`, `not-linearizable`, `gave-up`), `events`, `operations`, `pending`,
+//! `failed` (operations without effect) and `ignored` (entries such as faults), neither of which is checked,
 //! `configurations`, `limit`, `bound` (the option that ended the search, `interrupted`, or null), `seconds`,
 //! `witness[]` (or null) and `counterexample`: null, or `events`, `line`, `longest`, `stuck`, `order[]`, `core[]`,
-//! `smallest`. An operation has `process`, `key`, `words`, `called_line`, `returned_line`. `consistency` is the
-//! level that was checked. For a weaker one, `verdict` is `sequential`, `causal`, either after `not-`, or `gave-up`; only
-//! `sequential` has a `witness`; and `counterexample` has `anomaly` (`unwritten`, `cycle`, `missed`, `overwritten`,
-//! `no-order`), `core[]` and `smallest` (null unless the anomaly is `no-order`).
+//! `smallest`. An operation has `process` (a number or a name), `key`, `words`, `called_line`, `returned_line`.
+//! `consistency` is the level that was checked. For a weaker one, `verdict` is `sequential`, `causal`, either after
+//! `not-`, or `gave-up`; only `sequential` has a `witness`; and `counterexample` has `anomaly` (`unwritten`, `cycle`,
+//! `missed`, `overwritten`, `no-order`), `core[]` and `smallest` (null unless the anomaly is `no-order`). With several
+//! files: `files[]` of the above, or of `file`, `model`, `consistency`, `verdict` (`refused`) and `why`.
 //!
 //! `serve`, on one line once it listens: `urls[]`, the loopback address first if it is among them.
 //!
