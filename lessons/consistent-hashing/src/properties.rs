@@ -5,6 +5,7 @@
 //! a guarantee once its assumption is broken, and `regardless` still reports the damage.
 
 mod readable;
+mod repeats;
 mod writes;
 
 use super::setup::BROKEN;
@@ -197,11 +198,17 @@ fn failed_over(_: NodeId, note: &Note) -> Option<Text> {
     Some(text!("The request for {key} went on to S{to}, a replica.", "{key} 改向副本 S{to} 请求。"))
 }
 
-/// Whether a read is served by an old ring, or a disk other than a storage node's loses data.
+/// Whether a read is served by an old ring, or a disk loses data that is not refilled.
 fn ends_fresh_reads(world: &World<Ch>, records: &[Record<Ch>]) -> bool {
     let epoch_now = ring_now(world).map_or(0, View::epoch);
     noted(records, |_, note| matches!(note, Note::Served(_, epoch, _) if *epoch != epoch_now))
         || world.last_data_loss().is_some_and(|loss| !world.protocol().is_storage(loss.node))
+        || kit::data_loss(world, records).is_some_and(|loss| is_time_zero(world, loss.node))
+}
+
+/// Whether a node would take an empty disk for its first one.
+fn is_time_zero(world: &World<Ch>, id: NodeId) -> bool {
+    world.slots()[id.index()].clock.monotonic(world.now()) == Micros::ZERO
 }
 
 /// Reports a key whose replicas have all lost their disks. Nobody can hand it over, so the ring cannot change.

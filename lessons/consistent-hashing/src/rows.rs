@@ -36,7 +36,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             label: ("read", "读取"), chip: chip(key),
             description: ("read {key}, ring {epoch}", "读取 {key}，环 {epoch}"),
         }
-        Write { epoch, key, value, .. } => {
+        Write { epoch, key, value, .. } | Forward { epoch, key, value, .. } => {
             kind: Data, exchange: Asks, letters: "W", handler: "on_write",
             label: ("write", "写入"), chip: chip(key),
             description: ("write {key} = {value}, ring {epoch}", "写入 {key} = {value}，环 {epoch}"),

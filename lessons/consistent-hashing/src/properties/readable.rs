@@ -1,10 +1,11 @@
 //! Checks that acknowledged writes stay readable, by their versions and by the clients' requests.
 
+use super::repeats::Repeats;
 use super::writes::LiveWrites;
-use super::{Ch, ring_now, written};
+use super::{Ch, is_time_zero, ring_now, written};
 use crate::protocol::{Key, Note, Version, node_label};
 use engine::i18n::{Text, say, text};
-use engine::sim::{NodeId, Record, World, sort_few};
+use engine::sim::{NodeId, Record, What, World, sort_few};
 use kit::{bilingual, find_in_notes, join_with};
 use litemap::LiteMap;
 
@@ -54,6 +55,8 @@ impl Readable {
 pub(super) struct Assumptions {
     epoch: u64,
     acknowledged: Acknowledged,
+    repeats: Repeats,
+    has_message_arrived: bool,
 }
 
 impl Assumptions {
@@ -65,7 +68,17 @@ impl Assumptions {
         if is_gone {
             return Some(Text::new("every disk with a copy of a key lost it.", "存有某个键的所有磁盘都丢失了它。"));
         }
+        if let Some(why) = self.repeats.acts_twice(world, records) {
+            return Some(why);
+        }
+        self.has_message_arrived |= records.iter().any(|record| matches!(record.what, What::Delivered { .. }));
         let node = kit::data_loss(world, records)?.node;
+        if world.protocol().is_storage(node) && is_time_zero(world, node) && self.has_message_arrived {
+            return Some(text!(
+                "the disk of S{node} was lost at time 0. A node takes that for its first start, and trusts old messages.",
+                "S{node} 的磁盘在 0 时刻丢失。节点会把这当作首次启动，因而相信旧消息。"
+            ));
+        }
         if node == world.protocol().keeper() {
             return Some(Text::new("the keeper's disk lost data.", "管理者的磁盘丢失了数据。"));
         }

@@ -14,30 +14,55 @@ struct LiveWrite {
     request: RequestId,
     value: Value,
     is_confirmed: bool,
-    /// The writes that began after this one was confirmed. It is replaced once one of them is confirmed too.
+    is_read: bool,
+    /// The writes that began after this one was confirmed or read. It is replaced once one of them is confirmed.
     successors: Vec<RequestId>,
 }
 
-/// For each key, the writes that no confirmed write has replaced. One without an answer may take effect at any time.
 #[derive(Clone, Hash, Default)]
-pub(super) struct LiveWrites(LiteMap<Key, Vec<LiveWrite>>);
+struct Writes {
+    live: Vec<LiveWrite>,
+    /// The value of every write so far.
+    values: Vec<Value>,
+}
+
+/// For each key, the writes that no confirmed write has replaced. One that was neither confirmed nor read may take effect
+/// at any time.
+#[derive(Clone, Hash, Default)]
+pub(super) struct LiveWrites(LiteMap<Key, Writes>);
 
 impl LiveWrites {
     pub(super) fn follow(&mut self, records: &[Record<Ch>]) {
         for record in records {
             match record.what {
                 What::Invoked { node, op, request: Request::Do(Op::Put(key, value)) } => {
-                    let writes = self.0.entry(key).or_default();
-                    for earlier in writes.iter_mut().filter(|write| write.is_confirmed) {
-                        earlier.successors.push((node, op));
+                    let Writes { live, values } = self.0.entry(key).or_default();
+                    let request = (node, op);
+                    for earlier in live.iter_mut().filter(|write| write.is_confirmed || write.is_read) {
+                        earlier.successors.push(request);
                     }
-                    writes.push(LiveWrite { request: (node, op), value, is_confirmed: false, successors: Vec::new() });
+                    live.push(LiveWrite {
+                        request,
+                        value,
+                        is_confirmed: false,
+                        is_read: false,
+                        successors: Vec::new(),
+                    });
+                    values.push(value);
                 }
                 What::Replied { node, op, reply: Some(Reply::Written(key, _)) } => {
-                    let writes = self.0.entry(key).or_default();
-                    writes.retain(|write| !write.successors.contains(&(node, op)));
-                    if let Some(write) = writes.iter_mut().rfind(|write| write.request == (node, op)) {
+                    let live = &mut self.0.entry(key).or_default().live;
+                    live.retain(|write| !write.successors.contains(&(node, op)));
+                    if let Some(write) = live.iter_mut().rfind(|write| write.request == (node, op)) {
                         write.is_confirmed = true;
+                    }
+                }
+                What::Replied { reply: Some(Reply::Found(key, Some(item))), .. } => {
+                    let Writes { live, values } = self.0.entry(key).or_default();
+                    if let Some(write) = live.iter_mut().find(|write| write.value == item.value && !write.is_confirmed)
+                    {
+                        // If two writes have this value, the reader cannot tell which it has seen.
+                        write.is_read |= values.iter().filter(|value| **value == item.value).count() == 1;
                     }
                 }
                 _ => {}
@@ -47,7 +72,7 @@ impl LiveWrites {
 
     /// Whether the key may have this value now, or with `None` no value.
     pub(super) fn allows(&self, key: Key, value: Option<Value>) -> bool {
-        let writes = self.0.get(&key).map_or(&[][..], Vec::as_slice);
+        let writes = self.0.get(&key).map_or(&[][..], |writes| writes.live.as_slice());
         match value {
             Some(value) => writes.iter().any(|write| write.value == value),
             None => !writes.iter().any(|write| write.is_confirmed),
@@ -64,7 +89,15 @@ pub(super) fn replaced_read(history: &[Record<Ch>]) -> Option<Text> {
         |record: &Record<Ch>| matches!(record.what, What::Invoked { node: by, op: it, .. } if (by, it) == (node, op));
     let (before, since) = history.split_at(history.iter().rposition(is_call)?);
     let mut writes = LiveWrites::default();
-    writes.follow(before);
+    // A write that was only read may act again in a later ring, which the version names.
+    let epoch = item.map_or(0, |item| item.version.epoch);
+    let is_read_of_earlier_ring = |record: &Record<Ch>| match record.what {
+        What::Replied { reply: Some(Reply::Found(_, Some(found))), .. } => found.version.epoch < epoch,
+        _ => false,
+    };
+    for record in before.iter().filter(|record| !is_read_of_earlier_ring(record)) {
+        writes.follow(core::slice::from_ref(record));
+    }
     for call in since.iter().filter(|record| matches!(record.what, What::Invoked { .. })) {
         writes.follow(core::slice::from_ref(call));
     }

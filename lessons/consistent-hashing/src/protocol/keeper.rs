@@ -29,12 +29,17 @@ impl ConsistentHashing {
         silent.is_some_and(|pings| *pings < self.silent_max)
     }
 
-    /// The target membership: the wanted nodes that respond and have not lost their disks. If that
-    /// leaves fewer than R, the ring stays unchanged.
+    /// The target membership: the wanted nodes that respond and have not lost their disks. If those are fewer than R,
+    /// nodes with new disks stay in. If there are still too few, the ring stays unchanged.
     fn goal(&self, router: &Router, disk: &Disk) -> Vec<NodeId> {
-        let is_healthy = |id: &&NodeId| self.answers(router, **id) && !router.blank.contains(id);
-        let goal: Vec<NodeId> = disk.wanted.iter().filter(is_healthy).copied().collect();
-        if goal.len() >= disk.wanted.len().min(usize::from(self.replicas)) {
+        let enough = disk.wanted.len().min(usize::from(self.replicas));
+        let mut goal = disk.wanted.clone();
+        goal.retain(|id| self.answers(router, *id));
+        let is_whole = |id: &NodeId| !router.blank.contains(id);
+        if goal.iter().filter(|id| is_whole(id)).count() >= enough || self.edition.is_before(4) {
+            goal.retain(is_whole);
+        }
+        if goal.len() >= enough {
             return goal;
         }
         let next = disk.pending.as_ref().map(|pending| &pending.view);

@@ -131,6 +131,8 @@ pub enum Message {
     Hello(u64),
     /// Answers the `Hello` with this number.
     Welcome(u64, Members),
+    /// A replica passes a router's `Write` on to the key's owner.
+    Forward { router: NodeId, call: u64, epoch: u64, key: Key, value: Value, replicas: Vec<NodeId> },
 }
 
 /// The names of timers.

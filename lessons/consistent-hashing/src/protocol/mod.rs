@@ -18,8 +18,8 @@
 //! # How it works
 //! A client asks a router. The router sends the request to the key's owner, and on to the next
 //! replica when no answer comes (`router`). A read is answered by the replica it reaches; a write is
-//! numbered by it, stored by *every* replica, and acknowledged only then (`storage`). Each replica keeps a *receipt*
-//! for the write, so that it does not number a repeat again (`receipts`).
+//! numbered by the owner, stored by *every* replica, and acknowledged only then (`storage`). Each replica keeps a *receipt*
+//! for the write, so that a repeat is not numbered again (`receipts`). Any replica that has the receipt can finish the write.
 //!
 //! The members have an *epoch*. Every request carries the router's epoch, and a node of another epoch
 //! refuses it and tells which ring it knows. A change of members goes in two steps (`keeper`):
@@ -39,10 +39,10 @@
 //! gave; a later write of the old epoch lacks its consent, so it is never acknowledged. Therefore every
 //! replica of the next ring has every acknowledged write, and so on by induction.
 //!
-//! *No repeat of an acknowledged write undoes a later one.* Two replicas may number copies of one write before either
-//! hears of the other's. But a replica consents only to the very version that it holds. So when the write is
-//! acknowledged, every replica has its receipt, and a version at least as high as any of its copies. A later write gets a
-//! higher one. Until then, a write that has reached only some replicas can be numbered again by another.
+//! *No repeat of an acknowledged write undoes a later one.* Within a ring, the owner numbers each write once, and above all
+//! earlier ones. A replica consents only to the very version that it holds. So when the write is acknowledged, every
+//! replica has its receipt, and so has every later owner. Until then, a new owner may have missed the write, and number it
+//! again. If it has been read meanwhile, it then acts twice.
 //!
 //! # What ties a reply to its request
 //! `Answer` names the client's number. `Done` and `Refused` name the *call*, which is made of the client and that
@@ -58,7 +58,7 @@
 //! - Durability before availability: a write waits while a replica is down, until the keeper has
 //!   replaced it. Dynamo would take it on another node, and reconcile later.
 //! - A read asks one replica. A router and a node that both missed a change can still answer from the
-//!   old ring: reads are not linearizable (quorums would make them overlap).
+//!   old ring, and a read can return a write that other replicas lack. So reads are not linearizable.
 //! - The keys are a catalogue that everyone knows, as systems know the partitions of a table. With
 //!   bounded loads the bound is over the owners of these keys.
 //!
@@ -147,7 +147,8 @@ pub struct ConsistentHashing {
     /// The deliberate flaws.
     pub variants: Variants<Variant>,
     /// In edition 1, a node that lost its disk is refilled only if the ring can do without it for a while. Editions 1 and
-    /// 2 number every copy of a write, trust a new disk's first news, and fence only keys that move.
+    /// 2 number every copy of a write, trust a new disk's first news, and fence only keys that move. Up to edition 3,
+    /// any replica numbers writes, and a node with a new disk does not count towards the R members of a ring.
     pub edition: Edition,
 }
 

@@ -23,7 +23,7 @@ impl ConsistentHashing {
     }
 
     /// The number of the call for a client's request. It is the same at every router, and differs from all others.
-    pub(super) fn call_for(&self, (client, number): (NodeId, u64)) -> u64 {
+    pub(crate) fn call_for(&self, (client, number): (NodeId, u64)) -> u64 {
         number * u64::from(self.clients) + u64::from(client.0 - self.first_client())
     }
 
@@ -54,7 +54,7 @@ impl ConsistentHashing {
 
     pub(super) fn keep_receipt(&self, disk: &mut Disk, receipt: Receipt) {
         if !self.edition.is_before(3) {
-            let version = Version { counter: receipt.number, node: receipt.client };
+            let version = Version { epoch: 0, counter: receipt.number, node: receipt.client };
             disk.store(self.receipt_key(receipt.key, receipt.client), Item { version, value: 0 });
         }
     }

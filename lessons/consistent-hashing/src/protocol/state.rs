@@ -18,14 +18,20 @@ impl fmt::Display for Key {
 /// The value stored under a key.
 pub type Value = u32;
 
-/// The number of a write to a key. Two replicas may number at the same time, so the node is part of
-/// it.
+/// The number of a write to a key. The fields are compared in order.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct Version {
+    /// The ring in which it was given, so that a new owner outranks writes that it has missed. Zero before edition 4.
+    #[serde(skip_serializing_if = "is_zero")]
+    pub epoch: u64,
     /// One more than the counter of the previous write known to the node.
     pub counter: u64,
     /// The node that gave it.
     pub node: NodeId,
+}
+
+fn is_zero(epoch: &u64) -> bool {
+    *epoch == 0
 }
 
 /// A value with its version.

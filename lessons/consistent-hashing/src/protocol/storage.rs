@@ -25,6 +25,10 @@ impl ConsistentHashing {
         let mut storage = Storage::default();
         if *disk == Disk::default() && !self.edition.is_before(3) {
             disk.sequence = cx.monotonic_us();
+            // Two disks can be lost at one reading of the clock.
+            if disk.sequence > 0 && !self.edition.is_before(4) {
+                disk.sequence += cx.random().below(1 << 32);
+            }
         }
         if self.awaits_welcome(disk) {
             cx.send(self.keeper(), Message::Hello(disk.sequence));
@@ -67,6 +71,9 @@ impl ConsistentHashing {
             Message::Write { call, epoch, key, value, replicas } => {
                 let call = (from, *call);
                 self.on_write(storage, disk, call, (*epoch, *key, *value), replicas, cx);
+            }
+            Message::Forward { router, call, epoch, key, value, replicas } => {
+                self.on_write(storage, disk, (*router, *call), (*epoch, *key, *value), replicas, cx);
             }
             Message::Store { write, epoch, key, item } => {
                 self.on_store(disk, (from, *write, *epoch), (*key, *item), cx)
@@ -136,8 +143,8 @@ impl ConsistentHashing {
         }
     }
 
-    /// Stores what another replica has passed on. A node that may not store it, or has a later version, stays silent:
-    /// without its consent the write is not acknowledged.
+    /// Stores what another replica has passed on. A node that may not store it, or has a later version, does not
+    /// consent, so the write is not acknowledged.
     fn on_replicate(
         &self,
         disk: &mut Disk,
@@ -155,6 +162,13 @@ impl ConsistentHashing {
                 self.keep_receipt(disk, *receipt);
             }
             cx.send(from, Message::Holds { call, epoch, version: item.version });
+        } else if let Some(own) = disk.item(key)
+            && own.version > item.version
+            && !self.edition.is_before(4)
+        {
+            // A new owner may have missed this version, and needs it to finish the write.
+            let receipts = self.receipts(disk, key).collect();
+            cx.send(from, Message::Replicate { call, epoch, key, item: own, receipts });
         }
     }
 
@@ -172,7 +186,7 @@ impl ConsistentHashing {
         }
     }
 
-    /// Numbers a write, and passes it on to the other replicas. For a repeat, it passes on what it has.
+    /// The owner numbers a write, and passes it on to the other replicas. For a repeat, any replica passes on what it has.
     fn on_write(
         &self,
         storage: &mut Storage,
@@ -189,9 +203,15 @@ impl ConsistentHashing {
         let receipt = self.receipt_for(key, call);
         let item = match disk.item(key) {
             Some(known) if self.has_receipt(disk, receipt) => known,
+            // Only the owner knows every write of this ring, so only it can tell that this one is new.
+            _ if replicas[0] != cx.me() && !self.edition.is_before(4) => {
+                let forward = Message::Forward { router, call, epoch, key, value, replicas: replicas.to_vec() };
+                return cx.send(replicas[0], forward);
+            }
             known => {
+                let epoch = if self.edition.is_before(4) { 0 } else { disk.view.epoch() };
                 let counter = known.map_or(0, |item| item.version.counter) + 1;
-                Item { version: Version { counter, node: cx.me() }, value }
+                Item { version: Version { epoch, counter, node: cx.me() }, value }
             }
         };
         let version = item.version;

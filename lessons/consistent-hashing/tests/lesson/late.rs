@@ -1,4 +1,4 @@
-//! Late messages that did harm up to edition 2, and do none in edition 3.
+//! Late messages that did harm up to edition 2, and do none since.
 
 use engine::checks::Verdict;
 use kit::Setting;
@@ -8,8 +8,8 @@ use testkit::{failures, played};
 
 #[track_caller]
 fn assert_cured(settings: &[Setting], script: &str) {
-    let found = [2, 3].map(|edition| failures::<This>(&[settings, &[("edition", edition)]].concat(), 1, script));
-    assert_eq!(found, [vec!["readable", "history"], vec![]]);
+    let found = [2, 3, 4].map(|edition| failures::<This>(&[settings, &[("edition", edition)]].concat(), 1, script));
+    assert_eq!(found, [vec!["readable", "history"], vec![], vec![]]);
 }
 
 fn is_unclaimed(settings: &[Setting], script: &str, property: &str) -> bool {

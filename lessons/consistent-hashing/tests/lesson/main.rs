@@ -6,6 +6,7 @@ mod fuzz;
 mod late;
 mod placement;
 mod practice;
+mod repeats;
 mod stories;
 mod wipes;
 

@@ -25,7 +25,7 @@ fn readability_is_not_claimed_after_the_keeper_loses_its_disk() {
 
 #[test]
 fn a_ring_that_can_spare_no_member_refills_a_wiped_one() {
-    for (edition, is_refilled) in [(1, false), (2, true), (3, true)] {
+    for (edition, is_refilled) in [(1, false), (2, true), (3, true), (4, true)] {
         let settings = [("nodes", 3), ("ask_every_ms", 200), ("edition", edition)];
         let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, &settings);
         let params = params.unwrap();
@@ -57,4 +57,12 @@ fn random_plans_wipe_each_member() {
         let wipe = Input::node(NodeId(id), NodeFault::RestartWiped);
         assert!((0..100).flat_map(acts).any(|act| act.input == wipe));
     }
+}
+
+#[test]
+fn a_wiped_node_stays_in_if_the_ring_needs_it_to_replace_a_crashed_one() {
+    let script = "1s crash S1; 1s crash S2; 1010ms wipe S2; 5s request C1 put k1 1; 6s end";
+    let failed =
+        [3, 4].map(|edition| testkit::played::<This>(&[("nodes", 4), ("edition", edition)], 1, script).failed());
+    assert_eq!(failed, [vec!["progress"], vec![]]);
 }
