@@ -267,10 +267,10 @@ pub static PARAMS: [Param; 16] = [
         default: "usual",
         label: ("Story", "故事"),
         help: ("Chooses the cards and the questions. The cluster is the same.", "只决定卡片和问题，集群不变。")),
-    param!(edition, newest: 2,
+    param!(edition, newest: 3,
         help: (
-            "In edition 1, a very late heartbeat can cause a stale read, and a distant spare may never join while clients write.",
-            "在第 1 版中，一条来得很晚的心跳可能导致读到旧值；客户端持续写入时，较远的备用服务器可能始终无法加入。",
+            "In edition 1, a very late heartbeat can cause a stale read, and a distant spare may never join while clients write. In editions 1 and 2, a client's retries can keep its read from being answered.",
+            "在第 1 版中，一条来得很晚的心跳可能导致读到旧值；客户端持续写入时，较远的备用服务器可能始终无法加入。在第 1、2 版中，客户端的重试可能使它的读请求始终得不到答复。",
         )),
 ];
 

@@ -54,7 +54,8 @@
 //! the attempt. It binds nobody, so an old one costs at most an election.
 //!
 //! A client's reply and a redirect name the request's number, which the client counts on disk. A late copy of a request
-//! is applied once. A client that loses its disk uses old numbers again, and gets an old answer or none.
+//! is applied once, and a read that waits keeps its round. A client that loses its disk uses old numbers again, and
+//! gets an old answer or none.
 //!
 //! # What is decided here
 //! - Reads go through the log like writes, so they need no lease and no clock; thesis section 6.4 has two quicker ways,
@@ -239,7 +240,8 @@ pub struct Raft {
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
     /// Edition 1 acts as [`Variant::OldRoundCounted`] does. In it, a spare can also join only if it lacks no committed
-    /// entry, and a leader that is the only member still waits for a reply.
+    /// entry, and a leader that is the only member still waits for a reply. In editions 1 and 2, a repeated read waits
+    /// for a new round of heartbeats.
     pub edition: Edition,
 }
 

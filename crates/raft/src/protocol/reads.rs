@@ -142,7 +142,12 @@ impl Raft {
             answer(server, read, cx);
             return;
         }
-        // The client may have asked before.
+        // A repeat must not wait for a new round: the next repeat might always come before that is answered.
+        let is_repeat = server.rounds.waiting.iter().any(|other| other.client == client && other.sequence >= sequence);
+        if is_repeat && !self.edition.is_before(3) {
+            return;
+        }
+        // The client may have given up on an earlier read.
         server.rounds.waiting.retain(|other| other.client != client);
         read.round = server.rounds.last + 1;
         server.rounds.waiting.push(read);

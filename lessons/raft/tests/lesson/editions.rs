@@ -1,13 +1,18 @@
-//! The faults of edition 1, each with its cure in edition 2.
+//! The faults of editions 1 and 2, each with its cure in the next edition.
 
 use kit::Setting;
+use kit::session::EACH_REQUEST;
 use lesson_raft::RaftLesson as This;
 use lesson_raft::protocol::{Note, Reply};
+use testkit::suites::lasting::assert_finds;
 use testkit::{Played, failures, played};
 
 const READ_INDEX: Setting = ("reads", 1);
 const LEASE: Setting = ("reads", 2);
 const OLD_ROUND_COUNTED: Setting = ("variant", 17);
+/// Its election timeouts allow a round trip that is longer than the client's wait.
+const PATIENT_READ_INDEX: [Setting; 4] =
+    [("nodes", 3), READ_INDEX, ("election_min_ms", 3_000), ("election_spread_ms", 3_000)];
 
 fn in_both_editions<T>(settings: &[Setting], result: impl Fn(&[Setting]) -> T) -> [T; 2] {
     [1, 2].map(|edition| result(&[settings, &[("edition", edition)]].concat()))
@@ -70,4 +75,22 @@ fn the_only_member_answers_reads_also_after_its_restart() {
     for way in [READ_INDEX, LEASE] {
         assert_eq!(in_both_editions(&[("nodes", 3), ("membership", 1), way], reads), [0, 2]);
     }
+}
+
+/// A round of heartbeats takes 600 ms, and the client repeats its request after 500 ms.
+#[test]
+fn a_read_is_answered_although_its_client_repeats_it_within_each_round() {
+    let script = "0s latency S1-S2 fixed 300ms; 0s latency S1-S3 fixed 300ms; 0s latency S2-S3 fixed 300ms; \
+        8s request C1 put x 1; 12s request C1 get x; 13s end";
+    let is_read = |edition| {
+        let settings = [&PATIENT_READ_INDEX[..], &[("edition", edition)]].concat();
+        played::<This>(&settings, 1, script).replies().any(|(_, reply)| *reply == Reply::Value(Some(1)))
+    };
+    assert_eq!([2, 3].map(is_read), [false, true]);
+}
+
+#[test]
+fn the_search_with_lasting_faults_finds_the_read_that_is_never_answered() {
+    let settings = [&PATIENT_READ_INDEX[..], &[("edition", 2)]].concat();
+    assert_finds(&lesson_raft::ENTRY, &lesson_raft::LASTING_SEARCH, &settings, EACH_REQUEST);
 }

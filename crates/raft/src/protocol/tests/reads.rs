@@ -58,6 +58,23 @@ fn a_read_waits_for_a_round_that_began_after_it() {
 }
 
 #[test]
+fn a_waiting_read_keeps_its_round_unless_its_client_has_gone_on() {
+    let check = |reads, edition, sequence| {
+        let mut leader = Reader::new(reads, Variant::None);
+        leader.tested.raft.edition = Edition(edition);
+        leader.now_us = leader.tested.raft.lease().0;
+        leader.reads();
+        leader.deliver(CLIENT, &Message::ClientRequest { sequence, command: Command::Get { key: Key(0) } });
+        leader.answers(2);
+        leader.has_answered()
+    };
+    for reads in [Reads::Index, Reads::Lease] {
+        assert_eq!([6, 7, 8].map(|sequence| check(reads, 2, sequence)), [false, false, false]);
+        assert_eq!([6, 7, 8].map(|sequence| check(reads, 3, sequence)), [true, true, false]);
+    }
+}
+
+#[test]
 fn a_new_leader_commits_its_no_op_before_it_answers() {
     let raft = Raft { reads: Reads::Index, ..Raft::new(3, 1) };
     let mut tested = TestNode::start(raft, S1, Disk::default());
