@@ -100,7 +100,7 @@ built! {
 }
 
 #[rustfmt::skip]
-static PARAMS: [Param; 11] = [
+static PARAMS: [Param; 12] = [
     param!("mode",
         among [
             "2pc" => ("Two-phase commit", "两阶段提交"),
@@ -152,6 +152,11 @@ static PARAMS: [Param; 11] = [
             "Saga：第三次超时后开始补偿。超时时间太短时，故事会先加快链路。",
         )),
     param!("rule", built of RULES),
+    param!(edition, newest: 2,
+        help: (
+            "In edition 1, four transactions that wait for one bank stop all transfers between the other banks too.",
+            "在第 1 版中，只要有四个事务在等待某一家银行，其他银行之间的转账也会全部停止。",
+        )),
 ];
 
 impl Lesson for This {
@@ -191,6 +196,7 @@ impl Lesson for This {
             doubt: chosen.ms("doubt_ms"),
             step_timeout: chosen.ms("step_ms"),
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
+            edition: params.edition(&PARAMS),
         }
     }
 

@@ -101,7 +101,7 @@ impl Transfers {
                     let is_accepted = true;
                     self.begin(world, records, tx, is_accepted);
                 }
-                What::Noted { note: Note::Told(tx, Reply::Aborted(Reason::Busy)), .. } => {
+                What::Noted { note: Note::Told(tx, Reply::Aborted(Reason::Busy | Reason::Backlog)), .. } => {
                     let is_accepted = false;
                     self.begin(world, records, tx, is_accepted);
                 }

@@ -338,5 +338,6 @@ fn reason(reason: Reason, lang: Lang) -> &'static str {
         Reason::Frozen => lang.pick("account frozen", "账户已冻结"),
         Reason::Timeout => lang.pick("timeout", "超时"),
         Reason::Cancelled => lang.pick("cancelled", "已取消"),
+        Reason::Backlog => lang.pick("backlog", "事务积压"),
     }
 }

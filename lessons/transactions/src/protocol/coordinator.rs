@@ -4,11 +4,13 @@
 //! replies are missing. Handlers change a copy of the round, and `keep` stores it. The same code drives three-phase
 //! commit, sagas, and *audits*, which only add up the balances. Timeouts are multiples of the longest delay.
 
-use super::{Body, Coordinator, Job, Mode, Note, Phase, Reason, Reply, Request, Round, State, Timer, Tx, Variant};
+use super::{
+    Banks, Body, Coordinator, Job, Mode, Note, Phase, Reason, Reply, Request, Round, State, Timer, Tx, Variant,
+};
 use engine::sim::NodeId;
 
-/// The largest number of transactions at a time.
-const ACTIVE_MAX: usize = 4;
+/// A new transaction is refused while this many wait for its banks.
+const WAITING_MAX: usize = 4;
 
 impl Coordinator<'_, '_> {
     /// Resumes every recorded transaction. All others have lost their votes, and count as aborted.
@@ -72,14 +74,23 @@ impl Coordinator<'_, '_> {
         self.disk.last += 1;
         job.tx = self.disk.last;
         self.disk.sessions[client_index] = (number, job.tx);
-        if self.memory.len() >= ACTIVE_MAX {
-            return self.tell(job, Reply::Aborted(Reason::Busy));
+        if let Some(reason) = self.refusal(banks) {
+            return self.tell(job, Reply::Aborted(reason));
         }
         self.cx.note(Note::Began(job.tx, banks, legs));
         match self.config.mode {
             Mode::Saga if !job.is_audit() => self.enter(job, Phase::Stepping(0)),
             _ => self.enter(job, Phase::Voting),
         }
+    }
+
+    /// Keeps work for a silent bank from piling up, without holding up transfers between other banks.
+    fn refusal(&self, banks: Banks) -> Option<Reason> {
+        if self.config.edition.is_first() {
+            return (self.memory.len() >= WAITING_MAX).then_some(Reason::Busy);
+        }
+        let waiting = self.memory.iter().filter(|round| banks.ids().any(|bank| round.missing.has(bank)));
+        (waiting.count() >= WAITING_MAX).then_some(Reason::Backlog)
     }
 
     /// Counts a yes vote. Only the last one allows a commit.

@@ -47,7 +47,7 @@ impl Request {
 /// The reason for a refusal or an abort.
 #[derive(Copy, Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum Reason {
-    /// Other transactions hold the lock, or fill the coordinator.
+    /// Another transaction holds the lock. In edition 1, also: the coordinator is full.
     Busy,
     /// The balance is too low.
     Funds,
@@ -57,6 +57,8 @@ pub enum Reason {
     Timeout,
     /// The transaction was cancelled earlier.
     Cancelled,
+    /// Too many earlier transactions wait for its banks.
+    Backlog,
 }
 
 /// The reply to a client.

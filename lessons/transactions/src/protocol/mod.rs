@@ -39,6 +39,7 @@
 //! - A locked bank votes no instead of waiting, so there are no deadlocks.
 //! - The coordinator records each client's latest request number, so that no request runs twice. The same write
 //!   reserves the transaction number.
+//! - The coordinator refuses a new transaction while four others wait for its banks.
 //! - An audit prepares every bank, adds up the balances, and then aborts to release the locks.
 //! - A log keeps only the latest record of each transaction.
 //!
@@ -59,6 +60,7 @@ pub use state::{
     Amounts, BankMemory, Banks, ClientMemory, Disk, Job, Node, OPENING_BALANCE, Phase, Promise, Round, State, Tx,
 };
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Micros, NodeId, Protocol};
 
@@ -129,6 +131,8 @@ pub struct Transactions {
     pub step_timeout: Micros,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
+    /// In edition 1, transactions that wait for one bank can keep out those between other banks.
+    pub edition: Edition,
 }
 
 impl Transactions {
@@ -145,6 +149,7 @@ impl Transactions {
             doubt: Micros::from_ms(300),
             step_timeout: Micros::from_ms(160),
             variants: Variants::NONE,
+            edition: Edition::NEWEST,
         }
     }
 

@@ -1,6 +1,7 @@
 //! The tests that every lesson passes.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod dead_bank;
 mod practice;
 
 testkit::lesson_tests!(lesson_transactions::ENTRY, lacks {}; history_judge);
