@@ -67,16 +67,26 @@ fn first_wait_range(backoff: &Backoff) -> Micros {
         Jitter::None => Micros::ZERO,
         Jitter::Equal => Micros(first.0 / 2),
         Jitter::Full => first,
-        // All draws above the cap become the cap, so those clients return together.
-        Jitter::Decorrelated if backoff.cap.0 < backoff.base.0.saturating_mul(3) => Micros::ZERO,
         Jitter::Decorrelated => first + first,
     }
+}
+
+/// With decorrelated jitter, all draws above the cap become the cap, so clients that fail together return together.
+/// A cap of twice the mean of the last draw is hit by under one draw in seven, which makes that as rare as chance.
+fn is_cap_often_hit(retry: &Retry) -> bool {
+    let Backoff { jitter, base, cap, .. } = retry.backoff;
+    let (mut mean, mut longest) = (base.0, base.0);
+    for _ in 1..retry.attempts_max {
+        mean = base.0.saturating_add(mean.saturating_mul(3)) / 2;
+        longest = longest.saturating_mul(3);
+    }
+    jitter == Jitter::Decorrelated && cap.0 < longest.min(mean.saturating_mul(2))
 }
 
 /// Every property that the configuration guarantees, in its initial state. Switching a mechanism off drops its
 /// guarantee; omitting it in a variant does not.
 pub fn properties(retry: &Retry) -> Vec<Watch<Retry>> {
-    let is_spread = first_wait_range(&retry.backoff) >= SPREAD_RANGE_MIN;
+    let is_spread = first_wait_range(&retry.backoff) >= SPREAD_RANGE_MIN && !is_cap_often_hit(retry);
     let mut all = every_property();
     all.retain(|watch| match watch.id {
         "load-bounded" => retry.budget != BudgetRule::None,

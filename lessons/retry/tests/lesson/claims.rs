@@ -1,8 +1,10 @@
 //! The bounds on retries are claimed only where the safeguards can keep them.
 
 use engine::checks::Verdict;
+use engine::sim::{Micros, Random};
 use kit::{Setting, given};
 use lesson_retry::RetryLesson as This;
+use lesson_retry::protocol::policy::backoff::{Backoff, Growth, Jitter};
 
 const CROWD: &[Setting] = given!["clients" = 20, "in_step" = "on", "ask_every_ms" = 1_000];
 
@@ -31,6 +33,24 @@ fn no_stampede_is_claimed_only_if_the_first_wait_varies_enough() {
     let wide: [&[Setting]; 3] = [&[], given!["jitter" = "equal", "base_ms" = 200], given!["jitter" = "decorrelated"]];
     for settings in wide {
         assert_eq!(spread(settings, script), Some(Verdict::Holding), "{settings:?}");
+    }
+}
+
+#[test]
+fn with_decorrelated_jitter_no_stampede_is_claimed_only_if_few_draws_reach_the_cap() {
+    let mut random = Random::stream(1, 0);
+    for attempts in 2..=10 {
+        let is_claimed = |cap_ms: &i64| {
+            let jitter: &[Setting] = given!["jitter" = "decorrelated"];
+            let settings = [jitter, &[("attempts", attempts), ("cap_ms", *cap_ms)]].concat();
+            spread(&settings, "1ms end").is_some()
+        };
+        let lowest_cap = (300..20_000).step_by(100).find(is_claimed).expect("a high cap is claimed");
+        let (base, cap) = (Micros::from_ms(100), Micros::from_ms(lowest_cap as u64));
+        let backoff = Backoff { growth: Growth::Exponential, jitter: Jitter::Decorrelated, base, cap };
+        let mut last_wait = || (1..attempts).fold(base, |before, _| backoff.wait(0, before, &mut random));
+        let capped = (0..7_000).filter(|_| last_wait() == cap).count();
+        assert!(capped < 1_000, "{capped} of 7,000 with {attempts} attempts and a cap of {lowest_cap} ms");
     }
 }
 
