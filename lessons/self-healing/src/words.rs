@@ -122,7 +122,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             kind: Control, exchange: Answers, letters: "T", handler: "on_host_report",
             label: ("{} has stopped", "{} 已停止", REPLICAS[usize::from(*name)]),
         }
-        Alive => {
+        Alive | AliveAt(_) => {
             kind: Periodic, exchange: Asks, letters: "H", handler: "on_host_report",
             label: ("heartbeat", "心跳"),
         }

@@ -64,8 +64,10 @@ pub enum Message {
     Conflict,
     /// A host has stopped the instance with this name and uid for good.
     Stopped(u8, u32),
-    /// A host's heartbeat.
+    /// A host's heartbeat before edition 3, which does not say how old it is.
     Alive,
+    /// A host's heartbeat, with the revision of the snapshot that it answers.
+    AliveAt(u32),
 }
 
 /// A timer of a node.

@@ -29,8 +29,8 @@
 //! - `State` answers no particular `Watch`. A cache compares revisions, but forgets them in a crash. So a host also
 //!   compares the plan's version with the one on its disk. A late `Propose` fails the version check, and `Stopped`
 //!   names its instance.
-//! - `Alive` names nothing. A late one can withdraw the verdict that its host is lost, so replicas may be assigned to a
-//!   dead host until it counts as lost again.
+//! - `AliveAt` repeats the revision of a snapshot. It withdraws the verdict that its host is lost only if that snapshot
+//!   has the latest such verdict, so the host has run since. An older one only makes the host's silence count anew.
 //! - A wipe resets incarnations, versions and the balancer's count, so old messages can pass for new. A wiped parent
 //!   forgets which children run, start or must wait. A wiped child of a supervisor reports no exit, and stays down
 //!   until it gets a new `Start`. Caches and hosts ignore a wiped store until its numbers have caught up.
@@ -127,7 +127,8 @@ pub struct Healing {
     pub reconciling: Reconciling,
     /// The deviations from the correct protocol.
     pub variants: Variants<Variant>,
-    /// In edition 1, a round of probes that ends without its timeout loses its answers.
+    /// In edition 1, a round of probes that ends without its timeout loses its answers. Before edition 3, a heartbeat of
+    /// any age withdraws the verdict that its host is lost, and a repeated kill restarts the timer for repetitions.
     pub edition: Edition,
 }
 
@@ -148,6 +149,8 @@ pub struct Disk {
     pub asked: u32,
     /// The contents of the store.
     pub store: Snapshot,
+    /// The revision in which the store last marked each host as lost.
+    pub lost_in: [u32; HOSTS],
     /// The highest plan version that a host has obeyed.
     pub seen: u32,
     /// The number of times that a host has booted.
@@ -237,7 +240,7 @@ impl Protocol for Healing {
             (Node::Database(database), Message::Job(incarnation)) => self.on_job(database, (from, incarnation), cx),
             (Node::Balancer(balancer), _) => balancer.receive(message, cx),
             (Node::Store(_), Message::Propose(plan)) => self.compare_and_set(&mut disk.store, from, plan, cx),
-            (Node::Store(heard), _) => self.on_host_report(heard, &mut disk.store, from, message, cx),
+            (Node::Store(heard), _) => self.on_host_report(heard, disk, from, message, cx),
             (Node::Cache(cache), _) => cache.relay(from, message, cx),
             (Node::Controller(read), Message::State(snapshot)) => {
                 *read = snapshot.plan.version;
@@ -260,7 +263,7 @@ impl Protocol for Healing {
             (Node::Kubelet(kubelet), _) => self.review(kubelet, disk, cx),
             (Node::Database(database), Timer::Job(lane)) => self.finish_job(database, lane, cx),
             (Node::Balancer(balancer), _) => balancer.give_up(cx),
-            (Node::Store(heard), _) => self.resync(heard, &mut disk.store, cx),
+            (Node::Store(heard), _) => self.resync(heard, disk, cx),
             (Node::Host(host), _) => self.subscribe(host, cx),
             _ => {}
         }
@@ -276,7 +279,7 @@ impl Protocol for Healing {
             (Node::Kubelet(_), Request::Limit(count)) => disk.limit = Some(count),
             (Node::Kubelet(_), Request::Redeploy(count)) => disk.redeploy(count, cx),
             (Node::Balancer(balancer), Request::Ask) => self.route(balancer, disk, cx),
-            (Node::Store(_), _) => self.edit(&mut disk.store, request, cx),
+            (Node::Store(_), _) => self.edit(disk, request, cx),
             // A node ignores requests for other kinds of nodes.
             _ => {}
         }

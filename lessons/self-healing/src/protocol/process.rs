@@ -214,6 +214,10 @@ impl Healing {
         }
         // A start command that this kill has overtaken must not take effect later.
         disk.incarnation = incarnation;
+        // Beginning again would put off a supervisor's own repetitions, for as long as its parent repeats the kill.
+        if process.phase == Phase::Stopping && !self.edition.is_before(3) {
+            return;
+        }
         self.shut_down(process, disk, cx);
         if process.phase == Phase::Stopped {
             cx.disarm(Timer::Repeat);

@@ -110,18 +110,21 @@ impl Healing {
     }
 
     /// Publishes the state again, which makes up for every lost message (Kubernetes Controllers).
-    pub(super) fn resync(&self, last_heartbeats: &[Micros], store: &mut Snapshot, cx: &mut Cx<Self>) {
-        for (lost, at) in store.lost.iter_mut().zip(last_heartbeats) {
-            if self.trusts_silence() && !*lost && cx.monotonic() - *at > self.reconciling.grace {
-                *lost = true;
+    pub(super) fn resync(&self, last_heartbeats: &[Micros], disk: &mut Disk, cx: &mut Cx<Self>) {
+        let store = &mut disk.store;
+        for (host, at) in last_heartbeats.iter().enumerate() {
+            if self.trusts_silence() && !store.lost[host] && cx.monotonic() - *at > self.reconciling.grace {
+                store.lost[host] = true;
                 store.revision += 1;
+                disk.lost_in[host] = store.revision;
             }
         }
         self.publish(store, cx);
     }
 
     /// The operator edits the state and leaves the work to the controllers (Kubernetes Controllers).
-    pub(super) fn edit(&self, store: &mut Snapshot, request: Request, cx: &mut Cx<Self>) {
+    pub(super) fn edit(&self, disk: &mut Disk, request: Request, cx: &mut Cx<Self>) {
+        let store = &mut disk.store;
         match request {
             Request::Scale(replicas) => store.wanted.replicas = replicas.min(NAMES as u8),
             Request::Image(image) => store.wanted.image = image,
@@ -129,6 +132,7 @@ impl Healing {
                 // Requests number the hosts from one.
                 let host = NodeId(u16::from(host) - 1);
                 store.lost[host.index()] = true;
+                disk.lost_in[host.index()] = store.revision + 1;
                 cx.note(Note::Forgotten(host));
             }
             _ => return,
@@ -155,17 +159,22 @@ impl Healing {
     pub(super) fn on_host_report(
         &self,
         last_heartbeats: &mut [Micros],
-        store: &mut Snapshot,
+        disk: &mut Disk,
         from: NodeId,
         report: &Message,
         cx: &mut Cx<Self>,
     ) {
+        let store = &mut disk.store;
         match *report {
             Message::Stopped(name, uid) if uid > store.stopped[usize::from(name)] => {
                 store.stopped[usize::from(name)] = uid;
                 self.commit(store, cx);
             }
-            Message::Alive => {
+            // The host may have crashed between this heartbeat and the verdict that it is lost.
+            Message::AliveAt(revision) if revision < disk.lost_in[from.index()] => {
+                last_heartbeats[from.index()] = cx.monotonic();
+            }
+            Message::Alive | Message::AliveAt(_) => {
                 last_heartbeats[from.index()] = cx.monotonic();
                 let was_lost = core::mem::take(&mut store.lost[from.index()]);
                 if was_lost {
@@ -191,7 +200,9 @@ impl Healing {
         let (me, plan) = (cx.me().index(), &snapshot.plan);
         self.await_snapshot(cx);
         if self.trusts_silence() || snapshot.lost[me] {
-            cx.send(STORE, Message::Alive);
+            let heartbeat =
+                if self.edition.is_before(3) { Message::Alive } else { Message::AliveAt(snapshot.revision) };
+            cx.send(STORE, heartbeat);
         }
         if plan.version < disk.seen {
             let was_waiting = core::mem::replace(&mut host.waits, true);
