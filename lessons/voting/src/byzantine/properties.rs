@@ -6,19 +6,19 @@
 //!
 //! Each monitor keeps its own `Battles`, and judges a battle whenever a lieutenant decides. With at most m faulty
 //! generals, it applies `Battle::divided` (IC1) or `Battle::disobeyed` (IC2). With more, nothing is guaranteed.
-//! Nor is anything guaranteed if the commander's next order cuts a battle short for some loyal lieutenants.
+//! Nor is anything guaranteed if the commander's next order cuts a battle short for any loyal lieutenant.
 
 mod released;
 
 use super::super::{HONEST, Mode, Record, World, lies};
-use super::{all_decided, decided, words};
+use super::{all_decided, decided, part, shown, words};
 use crate::protocol::Voting;
 use crate::protocol::byzantine::{Byzantine, Note, Order};
 use engine::checks::{Watch, sometimes};
 use engine::i18n::{Lang, Text, say, text};
 use engine::sim::{Input, Micros, NodeFault, NodeId, Power, Slot, Target, What};
 use kit::session::Traffic;
-use kit::{add_once, bilingual, join_with, progress_monitor, stateful_monitor};
+use kit::{add_once, bilingual, is_down, join_with, progress_monitor, stateful_monitor};
 
 /// How many battles are watched at once.
 const BATTLES_MAX: usize = 8;
@@ -59,8 +59,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
         .with_goal(released::obeyed())
         .regardless(stateful_monitor(|battles: &mut Battles, world, records| {
             let disobeyed = battles.violation_despite_faults(Battle::disobeyed, world, records);
-            let mut loyally_ordered = battles.watched.iter().filter(|battle| battle.is_loyal(battle.commander));
-            disobeyed.or_else(|| loyally_ordered.find_map(|battle| battle.cut_short(world)))
+            disobeyed.or_else(|| battles.watched.iter().find_map(|battle| battle.unobeyed(world)))
         }))
         .unless(stateful_monitor(Battles::assumption_broken)),
         Watch::sometimes(
@@ -80,7 +79,7 @@ pub fn properties() -> Vec<Watch<Voting>> {
                 "所有故障都恢复之后，只要有将军下令，所有忠诚的副官都会作出决定。",
             ),
             progress_monitor(|world, records| {
-                all_decided(world, records)
+                all_loyal_decided(world, records)
                     .then(|| Text::new("all loyal lieutenants decided", "所有忠诚的副官都已决定"))
             }),
         )
@@ -108,9 +107,19 @@ fn number_reused(world: &World, records: &[Record]) -> Option<Text> {
     })
 }
 
+/// Like [`all_decided`], but does not wait for a lieutenant who is down: he counts as faulty.
+fn all_loyal_decided(world: &World, records: &[Record]) -> bool {
+    if !Byzantine::noted(records, |note| matches!(note, Note::Decided { .. })) {
+        return false;
+    }
+    let Some((commander, _)) = shown(world) else { return false };
+    let must_decide = |id: &NodeId| *id != commander && !lies(world, *id) && !is_down(world, *id);
+    world.ids().filter(must_decide).all(|id| part(world, id).is_some_and(|(_, battle)| battle.decided.is_some()))
+}
+
 /// Reports a step in which an order is given or served. It counts as served when all loyal lieutenants have decided.
 pub fn commands(world: &World, records: &[Record]) -> Option<Traffic> {
-    match all_decided(world, records) {
+    match all_loyal_decided(world, records) {
         true => Some(Traffic::Served),
         false => Byzantine::noted(records, |note| matches!(note, Note::Commanded { .. })).then_some(Traffic::Asked),
     }
@@ -221,11 +230,13 @@ impl Battles {
     /// Observes a step, and hits if too many generals are faulty, or if a new order has cut a battle short.
     fn assumption_broken(&mut self, world: &World, records: &[Record]) -> Option<Text> {
         self.too_many_faulty(world, records).or_else(|| {
-            let commander = self.watched.iter().find(|battle| battle.cut_short(world).is_some())?.commander;
-            Some(text!(
+            let is_dropped = |battle: &&Battle| battle.cut_short(world).is_some() || battle.unobeyed(world).is_some();
+            let commander = self.watched.iter().find(is_dropped)?.commander;
+            let too_soon = text!(
                 "G{commander} gave a new order before all loyal lieutenants had decided on the last one.",
                 "忠诚的副官还没有全部对上一道命令作出决定，G{commander} 就下了新的命令。"
-            ))
+            );
+            Some(number_reused(world, records).unwrap_or(too_soon))
         })
     }
 
@@ -333,11 +344,29 @@ impl Battle {
         decided.filter(|(id, _)| self.is_loyal(*id))
     }
 
-    /// Describes a loyal lieutenant who has decided, and another who has gone on to a later battle without deciding.
+    /// A loyal lieutenant who has gone on to a later battle without deciding this one.
+    fn dropped_by(&self, world: &World) -> Option<NodeId> {
+        let is_undecided = |id: &NodeId| self.is_loyal(*id) && self.decided.iter().all(|(other, _)| other != id);
+        world.ids().filter(is_undecided).find(|id| latest_known(world, *id, self.commander) > self.number)
+    }
+
+    /// Describes a loyal commander's order that a loyal lieutenant has dropped, whether or not anybody has decided.
+    fn unobeyed(&self, world: &World) -> Option<Text> {
+        let commander = self.commander;
+        if !self.is_loyal(commander) {
+            return None;
+        }
+        let id = self.dropped_by(world)?;
+        Some(text!(
+            "G{id} never decides a battle that G{commander} has ordered.",
+            "G{commander} 下令的一仗，G{id} 始终没有作出决定。"
+        ))
+    }
+
+    /// Describes a loyal lieutenant who has decided, and another who has dropped the battle.
     fn cut_short(&self, world: &World) -> Option<Text> {
         let (first, order) = self.loyal().next()?;
-        let is_undecided = |id: &NodeId| self.is_loyal(*id) && self.decided.iter().all(|(other, _)| other != id);
-        let id = world.ids().filter(is_undecided).find(|id| latest_known(world, *id, self.commander) > self.number)?;
+        let id = self.dropped_by(world)?;
         Some(bilingual(|lang| {
             let order = words::order(order, lang);
             say!(

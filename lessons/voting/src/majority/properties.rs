@@ -130,11 +130,15 @@ impl Round {
     /// Records which nodes are wrong, and returns the output used and whether it is correct. The next input may be
     /// given in the same step in which an output is used; the use is reported first. A late answer to an earlier
     /// input does not count.
-    fn observe(&mut self, record: &Record, reuse: Reuse) -> Option<(Output, bool)> {
+    fn observe(&mut self, record: &Record, step: &[Record], reuse: Reuse) -> Option<(Output, bool)> {
+        // A client that has lost data may reuse a number. A copy of an input is recorded as sent too, but has no request.
+        let is_new = |round| match reuse {
+            Reuse::Noticed => Majority::requests(step).next().is_some(),
+            Reuse::Ignored => round > self.number,
+        };
         match &record.what {
             What::Sent { from, payload, .. } => match *Majority::message_of(payload)? {
-                // A new round begins. A client that has lost data may give it an old number.
-                Message::Input { round, input } if round > self.number || reuse == Reuse::Noticed => {
+                Message::Input { round, input } if is_new(round) => {
                     // An output for the earlier input with this number may still reach the client.
                     let outputs = if round == self.number { core::mem::take(&mut self.outputs) } else { Vec::new() };
                     *self = Self { number: round, input: input.0, outputs, ..Self::default() };
@@ -173,7 +177,7 @@ enum Faulty {
 fn wrong_output(round: &mut Round, world: &World, records: &[Record], faulty: Faulty, reuse: Reuse) -> Option<Text> {
     let majority = Majority::of(world)?;
     records.iter().find_map(|record| {
-        let (output, is_right) = round.observe(record, reuse)?;
+        let (output, is_right) = round.observe(record, records, reuse)?;
         let value = match output {
             Output::Value(value) if !is_right => value,
             _ => return None,
@@ -218,7 +222,7 @@ fn describe_violation(round: &Round, value: u32, world: &World, modules: u16) ->
 
 fn outvoted(round: &mut Round, _: &World, records: &[Record]) -> Option<Text> {
     records.iter().find_map(|record| {
-        let (_, right) = round.observe(record, Reuse::Noticed)?;
+        let (_, right) = round.observe(record, records, Reuse::Noticed)?;
         (right && !round.modules.is_empty())
             .then(|| Text::new("a module is wrong, yet the output is right", "有模块出错，而输出正确"))
     })

@@ -36,6 +36,19 @@ fn a_wrong_majority_ends_the_claim_of_a_right_output() {
 }
 
 #[test]
+fn a_copy_of_an_input_does_not_hide_who_was_wrong() {
+    let script =
+        "1ms lie M1 alike; 1ms lie M2 alike; 100ms request C compute 7; 100ms hold 2; 131ms duplicate 2; 1s end";
+    assert_eq!(unclaimed(&[], &script.replace("; ", "\n")), ["right-output"]);
+}
+
+#[test]
+fn a_lieutenant_who_is_down_does_not_hold_up_progress() {
+    let played = testkit::played::<This>(given!["mode" = "byzantine"], 1, "0s crash G4; 0s request G1 attack; 1s end");
+    assert_eq!(played.failed(), [""; 0]);
+}
+
+#[test]
 fn more_than_m_faulty_generals_end_the_claims_of_agreement() {
     let generals = given!["mode" = "byzantine"];
     let script = include_str!("../../scripts/two-traitors.txt");
@@ -73,6 +86,7 @@ fn a_number_that_is_used_again_ends_the_claim_of_progress() {
 fn an_order_that_cuts_a_battle_short_ends_the_claims_of_agreement() {
     let script = |ms| format!("0s request G1 attack\n{ms}ms request G1 retreat\n1s end");
     assert_eq!(unclaimed(given!["mode" = "byzantine"], &script(15)), ["ic1", "ic2"]);
+    assert_eq!(unclaimed(given!["mode" = "byzantine"], &script(1)), ["ic1", "ic2"], "nobody decides the first");
     assert!(unclaimed(given!["mode" = "byzantine"], &script(100)).is_empty());
 }
 
