@@ -218,10 +218,10 @@ pub static PARAMS: [Param; 22] = [
             "A round visits every member once. Random choices can miss a member for a long time.",
             "每一轮把所有成员各探测一次；随机选择则可能长时间漏掉某个成员。",
         )),
-    param!(edition, newest: 2,
+    param!(edition, newest: 3,
         help: (
-            "In edition 1, an old answer can end a new order or a suspicion, and φ can learn from the monitor's own pause.",
-            "在第 1 版中，旧的答复可能终止新的命令或解除怀疑，φ 也可能从监控器自己的停顿中学习。",
+            "In editions 1 and 2, a slow watcher never suspects anybody. In edition 1, an old answer can also end a new order or a suspicion, and φ can learn from the monitor's own pause.",
+            "在第 1、2 版中，缓慢的观察者永远不会怀疑任何节点。在第 1 版中，旧的答复还可能终止新的命令或解除怀疑，φ 也可能从监控器自己的停顿中学习。",
         )),
 ];
 

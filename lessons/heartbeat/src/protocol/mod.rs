@@ -32,7 +32,8 @@
 //! 2. *Accuracy*: the next heartbeat of a server that runs arrives one interval and the variation of the delay
 //!    after the last one at the latest. The timeout is longer.
 //! 3. *The watcher's own pause* is no evidence against others: their heartbeats may be waiting for it. A watcher
-//!    that checks later than it meant to has not run meanwhile, and judges nobody for one timeout.
+//!    that checks later than it meant to has not run meanwhile, and judges nobody for one timeout. A slow watcher
+//!    is always late, so this has a limit: it judges a node that was silent for a timeout between two earlier checks.
 //! 4. *Doubt*: many servers seldom crash at once, but one broken link of the monitor makes all of them silent. So
 //!    a monitor that trusts no majority of its servers goes on suspecting, but gives no orders. Servers that are cut off
 //!    together do not fall silent at the same moment, and do not come back at the same moment. So two intervals pass
@@ -156,7 +157,7 @@ pub struct Heartbeat {
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
     /// In edition 1, a confirmation names no order, a server takes the acknowledgements of its earlier process, and the
-    /// accrual detector can learn from a pause.
+    /// accrual detector can learn from a pause. Before edition 3, a watcher whose looks are all late never judges.
     pub edition: Edition,
 }
 

@@ -103,12 +103,13 @@ impl Heartbeat {
     /// Looks at every server, and then decides whether to act.
     pub(super) fn look(&self, monitor: &mut Monitor, cx: &mut Cx<Self>) {
         cx.arm(Timer::Look, self.look_every());
-        if !self.may_judge(&mut monitor.looks, self.look_every(), cx) {
+        self.check_own_pace(&mut monitor.looks, &mut monitor.servers, self.look_every(), cx);
+        if self.edition.is_before(3) && self.is_quiet(&monitor.looks, cx) {
             return;
         }
         let now = self.clock_us(cx);
         for (node, watched) in self.server_ids().zip(&mut monitor.servers) {
-            if self.judge(watched, now) {
+            if self.may_judge(&monitor.looks, watched, cx) && self.judge(watched, now) {
                 cx.note(Note::Suspected { node });
             }
         }
@@ -141,7 +142,8 @@ impl Heartbeat {
             let overrides_doubt =
                 self.variants.has(Variant::DoubtExpires) && now >= watched.since + span_us(self.timeout()) * 2;
             let is_sure = overrides_doubt || now >= watched.since.max(last_doubt) + wait_before_order;
-            let is_due = !watched.trusted && is_sure && !abstains;
+            let may_judge = self.may_judge(&monitor.looks, watched, cx);
+            let is_due = !watched.trusted && may_judge && is_sure && !abstains;
             let heard = match (*order, watched.newest) {
                 // If a server has never been heard from, there is no known process to target.
                 (Order::None, Some(newest)) if is_due => {

@@ -37,9 +37,9 @@ impl Heartbeat {
     pub(super) fn beat(&self, server: &mut Server, cx: &mut Cx<Self>) {
         cx.arm(Timer::Beat, self.interval);
         let now = self.clock_us(cx);
-        let may_judge = self.may_judge(&mut server.looks, self.interval, cx);
+        self.check_own_pace(&mut server.looks, &mut server.monitors, self.interval, cx);
         for (node, watched) in self.monitor_ids().zip(&mut server.monitors) {
-            if may_judge && self.judge(watched, now) {
+            if self.may_judge(&server.looks, watched, cx) && self.judge(watched, now) {
                 cx.note(Note::Suspected { node });
             }
             cx.send(node, Message::Heartbeat { sent_at: now });

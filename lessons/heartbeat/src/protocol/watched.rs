@@ -37,6 +37,8 @@ pub struct Watched {
     pub intervals: Vec<LocalUs>,
     /// The freshness point: until when the newest sign of life counts, by the watcher's clock.
     pub fresh_until: LocalUs,
+    /// The time of the watcher's first late look since the newest sign of life arrived, by its monotonic clock.
+    pub late_look_at: Option<LocalUs>,
 }
 
 impl Watched {
@@ -50,6 +52,7 @@ impl Watched {
             delays: Vec::new(),
             intervals: Vec::new(),
             fresh_until: now.saturating_add(grace),
+            late_look_at: None,
         }
     }
 
@@ -69,6 +72,8 @@ impl Watched {
 pub struct Looks {
     /// When it last looked.
     pub last: LocalUs,
+    /// When it looked before that. It has since read all messages that had arrived by then.
+    pub before_last: LocalUs,
     /// The time until which it suspends judgement.
     pub quiet_until: LocalUs,
 }
@@ -81,7 +86,7 @@ impl Heartbeat {
 
     /// The initial timing of a watcher's checks: its start counts as the previous check.
     pub(super) fn first_look(&self, cx: &Cx<Self>) -> Looks {
-        Looks { last: elapsed_us(cx), quiet_until: LocalUs::MIN }
+        Looks { last: elapsed_us(cx), before_last: LocalUs::MIN, quiet_until: LocalUs::MIN }
     }
 
     /// Records a heartbeat or an acknowledgement, and moves the freshness point. Returns true if this ends a suspicion.
@@ -108,6 +113,7 @@ impl Heartbeat {
     pub(super) fn refresh(&self, watched: &mut Watched, fresh_until: LocalUs, now: LocalUs) -> bool {
         watched.heard_at = Some(now);
         watched.fresh_until = fresh_until;
+        watched.late_look_at = None;
         let ends_suspicion = !watched.trusted && now < fresh_until && !self.variants.has(Variant::NeverForgives);
         if ends_suspicion {
             watched.set_trusted(true, now);
@@ -125,20 +131,28 @@ impl Heartbeat {
         elapsed_us(cx) - looks.last > span_us(every) * 3 / 2 && !self.variants.has(Variant::BlamesOwnPause)
     }
 
-    /// Whether a watcher that checks at the given interval may judge others now. It may not if its
-    /// own check is late: the missing messages may be waiting for it.
-    pub(super) fn may_judge(&self, looks: &mut Looks, every: Micros, cx: &mut Cx<Self>) -> bool {
+    /// Begins a look of a watcher that checks at the given interval. A late look suspends its judgement: the missing
+    /// messages may be waiting for it.
+    pub(super) fn check_own_pace(&self, looks: &mut Looks, all: &mut [Watched], every: Micros, cx: &mut Cx<Self>) {
         let now = elapsed_us(cx);
-        let gap_us = now - looks.last;
-        let was_paused = self.notices_pause(looks, every, cx);
-        looks.last = now;
-        if was_paused {
-            if now >= looks.quiet_until {
-                cx.note(Note::WasAway { gap_us });
+        if self.notices_pause(looks, every, cx) {
+            if !self.is_quiet(looks, cx) {
+                cx.note(Note::WasAway { gap_us: now - looks.last });
             }
             looks.quiet_until = now.saturating_add(span_us(self.timeout()));
+            for watched in all {
+                watched.late_look_at.get_or_insert(now);
+            }
         }
-        now >= looks.quiet_until
+        looks.before_last = looks.last;
+        looks.last = now;
+    }
+
+    /// Whether a watcher may judge a node now. A slow watcher is late at every look, but reads its messages in between.
+    /// So it knows that a node was silent from one of its earlier looks to another.
+    pub(super) fn may_judge(&self, looks: &Looks, watched: &Watched, cx: &Cx<Self>) -> bool {
+        let is_long_silent = watched.late_look_at.is_some_and(|at| at + span_us(self.timeout()) <= looks.before_last);
+        !self.is_quiet(looks, cx) || (is_long_silent && !self.edition.is_before(3))
     }
 
     /// Suspects a node when its newest sign of life is no longer fresh. True when it was trusted until now.

@@ -3,6 +3,7 @@
 
 mod old_news;
 mod practice;
+mod slow_watcher;
 
 testkit::lesson_tests!(
     lesson_heartbeat::ENTRY,
