@@ -11,6 +11,7 @@ mod tests;
 use super::PrimaryBackupLesson as This;
 use super::setup::BROKEN;
 use super::store::{book, disk, find_server_note, server_notes};
+use super::stuck::why_stuck;
 use crate::protocol::{Mode, Note, Store, Wait};
 use claims::{ALL_ANSWERED, ONLY_REPLICATED, drifts_too_far, lost_regardless, too_much_lost, views_lost};
 pub use claims::{Kept, log_is_gone, lost};
@@ -156,7 +157,8 @@ pub fn properties() -> Vec<Watch<Store>> {
         Watch::eventually("progress", Text::new("Progress", "取得进展"), Text::new(
             "When all faults have been repaired and a client sends a request, it is answered.",
             "所有故障都恢复之后，只要有客户端请求，就会得到答复。",
-        ), progress_monitor(|_, records| find_server_note(records, answered))).unless(sometimes(log_is_gone)),
+        ), progress_monitor(|_, records| find_server_note(records, answered)))
+            .unless(sometimes(|world, _| why_stuck(world))),
     ]
 }
 

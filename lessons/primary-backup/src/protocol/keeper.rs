@@ -21,7 +21,7 @@ impl PrimaryBackup {
             cx.arm(Timer::Dead(*id), self.dead_time());
         }
         let heard = book.view.members.clone();
-        Keeper { heard }
+        Keeper { heard, unsteady: Vec::new() }
     }
 
     /// Handles pings and grants leases. As a witness, the log node also stores the records of the current view.
@@ -113,7 +113,9 @@ impl PrimaryBackup {
             return self.on_emptied(keeper, book, from, cx);
         }
         cx.arm(Timer::Dead(from), self.dead_time());
-        if !keeper.heard.contains(&from) {
+        if keeper.heard.contains(&from) {
+            keeper.unsteady.retain(|id| *id != from);
+        } else {
             keeper.heard.push(from);
         }
         let is_first = book.view.first() == Some(from);
@@ -132,6 +134,9 @@ impl PrimaryBackup {
         if silence(keeper, id) {
             cx.note(Note::Silent(id));
             record(book, Happened::Silent(id), cx);
+            if !self.edition.is_before(3) && !keeper.unsteady.contains(&id) {
+                keeper.unsteady.push(id);
+            }
         }
         self.decide(keeper, book, cx);
     }
@@ -166,7 +171,8 @@ impl PrimaryBackup {
         let is_full = members.len() >= usize::from(self.members);
         // A server is added only to a confirmed view that has lost nobody, and only one at a time.
         if members == book.view.members && book.confirmed && !is_full {
-            let mut idle = self.replica_ids().filter(|id| !members.contains(id));
+            // A server whose every ping comes too late would be added and dropped for ever, and block each view.
+            let mut idle = self.replica_ids().filter(|id| !members.contains(id) && !keeper.unsteady.contains(id));
             members.extend(idle.find(lives));
         }
         (members != book.view.members).then_some(members)

@@ -34,14 +34,14 @@ impl PrimaryBackup {
 
     /// Answers a read from the local files, or passes it on. Returns false if this server must handle the request like
     /// a write.
-    pub(super) fn read(&self, node: &Replica, disk: &Disk, asked: Asked, cx: &mut Context) -> bool {
+    pub(super) fn read(&self, node: &mut Replica, disk: &Disk, asked: Asked, cx: &mut Context) -> bool {
         let (Command::Get { key }, Some(reader)) = (asked.command, self.reader(&disk.seen)) else {
             return false;
         };
         // After a restart, records beyond the commit index may have been answered already.
         let is_current = disk.sync == disk.seen.number && node.committed == disk.last();
         if reader != cx.me() {
-            cx.redirect(&asked, Some(reader));
+            self.redirect(node, &asked, Some(reader), cx);
         } else if is_current && cx.monotonic_us() < node.lease_until_us {
             cx.note(Note::ReadLocally(node.committed));
             let value = node.register.values.get(&key).copied();

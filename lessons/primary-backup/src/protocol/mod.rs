@@ -9,6 +9,7 @@
 //! empty disk. The log node and the clients keep their disks. *Safety needs no clock.*
 //! There is one log node; when it is lost, the servers go on,
 //! but nobody takes over any more. A primary and a backup that cannot talk while the log node hears both are stuck.
+//! So is a view whose first member cannot learn of it.
 //!
 //! # How it works
 //! Servers ping the *log node*. It decides on numbered *views*: who is primary, and who are the backups (`keeper`). A new
@@ -42,6 +43,7 @@
 //!   tail answers reads at once (`leases`). Only that option depends on clocks.
 //! - A view that was not confirmed keeps its first member, even if it is silent (MIT lab 2). If it never comes back,
 //!   nobody serves: better stuck than wrong.
+//! - A server that has counted as dead joins a view again only after two pings within one dead time.
 //! - A member that comes back with an empty disk counts as dead (`disks`).
 //! - A view begins with a copy of the whole log, or with only the missing records, as in the paper (`suffix`).
 //! - The log node can be a *witness*: it then keeps the second copy while a view has only one server. It never serves.
@@ -165,7 +167,8 @@ pub struct PrimaryBackup {
     pub forgets_view: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// Edition 1 acts as [`Variant::NoDiskIdentity`] does.
+    /// Edition 1 acts as [`Variant::NoDiskIdentity`] does. Before edition 3, one ping brings a server back, and a
+    /// server redirects a request any number of times.
     pub edition: Edition,
 }
 

@@ -135,6 +135,8 @@ pub struct Replica {
     pub register: Register,
     /// The end of its lease, on its monotonic clock.
     pub lease_until_us: u64,
+    /// For each client, the last request that it has redirected, and to which server.
+    pub redirected: LiteMap<NodeId, (u64, Option<NodeId>)>,
 }
 
 /// The memory of the log node.
@@ -142,4 +144,6 @@ pub struct Replica {
 pub struct Keeper {
     /// The servers heard from recently.
     pub heard: Vec<NodeId>,
+    /// The servers that have counted as dead, and have not pinged twice within a dead time since.
+    pub unsteady: Vec<NodeId>,
 }

@@ -79,6 +79,9 @@ fn views_are_those_of_the_view_service() {
     service.dies(A);
     service.expect(3, &[B]);
     service.ping(B, 3);
+    // Unlike in the lab, a server that has counted as dead needs two pings.
+    service.ping(A, 0);
+    service.expect(3, &[B]);
     service.ping(A, 0);
     service.expect(4, &[B, A]);
 }

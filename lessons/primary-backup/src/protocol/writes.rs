@@ -25,8 +25,7 @@ impl PrimaryBackup {
         let Asked { client, sequence, .. } = asked;
         let first = disk.seen.first();
         if first != Some(cx.me()) {
-            cx.redirect(&asked, first);
-            return;
+            return self.redirect(node, &asked, first, cx);
         }
         let Some(view) = node.serves else {
             return; // It is still copying its log. The client asks again.
@@ -67,6 +66,15 @@ impl PrimaryBackup {
             cx.arm(Timer::WaitMax(disk.last()), time);
         }
         self.commit(node, disk, cx);
+    }
+
+    /// Names the server to ask, once for each request. A client that comes back got no answer there, and this server's
+    /// view may be outdated. Silence makes the client try the next server, instead of going round in a circle.
+    pub(super) fn redirect(&self, node: &mut Replica, asked: &Asked, to: Option<NodeId>, cx: &mut Context) {
+        let advice = (asked.sequence, to);
+        if self.edition.is_before(3) || node.redirected.insert(asked.client, advice) != Some(advice) {
+            cx.redirect(asked, to);
+        }
     }
 
     /// Records arrive from the server above. They are written down where they continue the log, and confirmed; a server

@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod assumptions;
+mod lasting;
 mod logs;
 
 testkit::lesson_tests!(lesson_primary_backup::ENTRY, lacks {}; history_judge);
