@@ -21,7 +21,7 @@ fn reachable_servers(world: &World<Locks>, id: NodeId) -> usize {
     servers.filter(|server| can_talk(world, id, *server)).count()
 }
 
-/// A worker that holds the lock without hearing of it renews its lease with every repeated request.
+/// A worker that holds the lock without hearing of it renews its lease with every repeated request, until it only pings.
 pub fn obstacle(played: &Played<Locks>, lang: Lang) -> Option<String> {
     let (world, holder) = (played.world, book(played.world).entries.first()?.owner.worker);
     let is_deaf = can_deliver(world, holder, Locks::SERVICE) && !can_deliver(world, Locks::SERVICE, holder);

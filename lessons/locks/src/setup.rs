@@ -45,7 +45,7 @@ broken! {
         id: "release-unchecked",
         label: ("Releases any holder's lock", "释放时不核对持有者"),
         breaks: "exclusion",
-        found_within_runs: 100,
+        found_within_runs: 500,
         example_seed: 1,
     }
     Variant::NoRecheck => {
@@ -142,10 +142,10 @@ static PARAMS: [Param; 14] = [
         help: ("Zero: a job starts only when you request it.", "0 表示只在你要求时才开始作业。")),
     param!(latency 1..=100, default: 20),
     param!("rule", built of RULES),
-    param!(edition, newest: 3,
+    param!(edition, newest: 4,
         help: (
-            "In edition 1, the queue's service recognises a repeated create, which ZooKeeper does not. In links of editions 1 and 2, timers can run out too early if a slow node's clock changes its rate.",
-            "在第 1 版中，队列的锁服务认得出重复的创建请求，ZooKeeper 则不会。在第 1、2 版的链接中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。",
+            "In edition 1, the queue's service recognises a repeated create, which ZooKeeper does not. In links of editions 1 and 2, timers can run out too early if a slow node's clock changes its rate. In editions 1 to 3, a waiter that gets no answer in time can keep the lock for ever.",
+            "在第 1 版中，队列的锁服务认得出重复的创建请求，ZooKeeper 则不会。在第 1、2 版的链接中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。在第 1 至 3 版中，无法及时收到答复的等待者可能永远占着锁。",
         )),
 ];
 

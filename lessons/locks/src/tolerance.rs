@@ -16,11 +16,20 @@ pub fn declared(locks: &Locks) -> Tolerance<Locks> {
         let reason = ("a late read replaces the stamp of the next holder", "迟到的读取会替换下一个持有者的标记");
         slow = slow.excusing(EACH_REQUEST, reason);
     }
-    let mut tolerance = Tolerance::<Locks>::of([]);
+    let mut tolerance = Tolerance::<Locks>::of([]).provided(|world, _| lease_is_long_enough(world.protocol()));
     for workers in [all_but_one(), running(), slow] {
         tolerance = tolerance.or([workers, lock_servers(locks), slightly_slow(locks, locks.storage())]);
     }
     tolerance.serving(|request| *request != Request::Look, |reply| *reply == Reply::Added)
+}
+
+/// Redlock renews nothing, so a whole job must fit into a lease. A long job leaves a fifth of it for the messages.
+fn lease_is_long_enough(locks: &Locks) -> bool {
+    let messages = locks.timeout + locks.timeout;
+    match locks.mode {
+        Mode::Redlock => locks.ttl >= locks.think + messages && locks.ttl.0 / 5 >= locks.timeout.0,
+        Mode::Lease | Mode::Queue => locks.ttl >= messages,
+    }
 }
 
 fn lock_servers(locks: &Locks) -> Faulty {

@@ -112,6 +112,8 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             label: ("lease has ended", "租约已结束"),
             description: ("lease {token} has ended", "租约 {token} 已结束"),
         }
+        Ping(_) => { kind: Periodic, exchange: Asks, letters: "P", handler: "at_service", label: ("ping", "探测") }
+        Pong(_) => { kind: Periodic, exchange: Answers, letters: "P+", handler: "on_pong", label: ("pong", "探测应答") }
         Release(token) => {
             kind: Control, exchange: Asks, letters: "U", handler: "on_release",
             label: ("release the lock", "释放锁"),

@@ -110,8 +110,33 @@ impl Locks {
 
     /// Asks for a renewal (section 2.8).
     pub(super) fn on_renew(&self, node: &Worker, cx: &mut Context) {
-        cx.send(Self::SERVICE, Message::KeepAlive(node.token, cx.monotonic()));
+        self.request_lease(node, Message::KeepAlive(node.token, cx.monotonic()), cx);
         cx.arm(Timer::Renew, self.renewal());
+    }
+
+    /// Sends a request that starts or renews a lease. A waiter that hears nothing would block the lock with it.
+    pub(super) fn request_lease(&self, node: &Worker, request: Message, cx: &mut Context) {
+        let now = cx.monotonic();
+        cx.send(Self::SERVICE, if self.is_unanswered(node, now) { Message::Ping(now) } else { request });
+    }
+
+    /// A holder needs no such limit, because its job ends.
+    fn is_unanswered(&self, node: &Worker, now: Micros) -> bool {
+        node.waits() && now > node.heard + self.ttl && !self.edition.is_before(4)
+    }
+
+    /// The waiter goes on if a grant would have come in time too.
+    pub(super) fn on_pong(&self, node: &mut Worker, sent: Micros, cx: &mut Context) {
+        let now = cx.monotonic();
+        if !self.is_unanswered(node, now) || now >= self.trusted_until(sent) {
+            return;
+        }
+        node.heard = now;
+        if node.phase == Phase::Queued {
+            self.on_renew(node, cx);
+        } else {
+            self.ask(node, cx);
+        }
     }
 
     /// A renewal counts once it is confirmed. A waiter also lists the queue, in case an event was lost.
@@ -124,11 +149,16 @@ impl Locks {
         }
     }
 
-    /// Counts the lease from the sending of the request, less 1 % for drift. Returns false if that gains no time.
+    /// The end of a lease by the worker's count, which leaves out 1 % for drift.
+    fn trusted_until(&self, start: Micros) -> Micros {
+        start + self.ttl - Micros(self.ttl.0 / 100)
+    }
+
+    /// Counts the lease from the sending of the request. Returns false if that gains no time.
     fn count_lease(&self, node: &mut Worker, sent: Micros, cx: &mut Context) -> bool {
         let now = cx.monotonic();
         let start = if self.variants.has(Variant::LeaseFromReply) { now } else { sent };
-        let until = start + self.ttl - Micros(self.ttl.0 / 100);
+        let until = self.trusted_until(start);
         let gains = until > now.max(node.until);
         if gains {
             node.until = until;

@@ -88,6 +88,10 @@ pub enum Message {
     Refused(Attempt, bool),
     /// The queue with the GUID of each entry, for this waiter.
     Children(Token, Vec<Entry>),
+    /// A waiter tests whether the service's answers reach it. This starts and renews no lease.
+    Ping(Micros),
+    /// The answer to that ping.
+    Pong(Micros),
 }
 
 /// A timer.

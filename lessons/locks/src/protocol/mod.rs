@@ -23,7 +23,7 @@
 //! # What ties a reply to its request
 //! - A grant, a Redlock vote and every reply of the storage name the attempt, whose number survives a restart. Replies
 //!   about a lease or a queue entry name its token. A grant or renewal also repeats the sending time of its request, so
-//!   a late one adds no time. `Busy` names nothing, and is ignored.
+//!   a late one adds no time. `Busy` names nothing, and only shows that answers arrive.
 //! - A list for token zero names no attempt. An old one at worst causes a second create, or the adoption of an entry
 //!   that has expired, which the first renewal reveals. Any list may be old, but the first entry stays first.
 //! - A late `Acquire`, `Create` or `Set` can take the lock or a place again, until it is returned or expires. A late
@@ -39,6 +39,8 @@
 //! - The check and the write are separate handlers, so a pause fits between them, as it does in a thread.
 //! - A create can arrive late or twice here, so a waiter deletes any further entry with its GUID.
 //! - Watch events can be lost here, so a waiter also lists the queue after each renewal.
+//! - A waiter that has had no answer for a whole lease only pings, until a pong comes in time. Its requests would keep
+//!   a lock alive that it cannot use. A waiter that is first in the queue without a valid session goes to the end.
 //!
 //! Lock servers are the first nodes. The storage follows them, and the workers come last.
 //!
@@ -152,7 +154,8 @@ pub struct Locks {
     pub herd: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// In edition 1, the service looks for the GUID instead of the worker. ZooKeeper does not.
+    /// In edition 1, the service looks for the GUID instead of the worker. ZooKeeper does not. Before edition 4, a
+    /// waiter that gets no answer in time keeps the lock for ever.
     pub edition: Edition,
 }
 
@@ -212,16 +215,22 @@ impl Locks {
             Message::Release(token) => self.on_release(watches, book, token, cx),
             Message::List(token) => self.on_list(book, worker, token, cx),
             Message::Exists(token, watched) => queue::on_exists(watches, book, token, watched, cx),
+            Message::Ping(sent) => cx.send(worker, Message::Pong(sent)),
             _ => {}
         }
     }
 
     /// Replies about an earlier attempt or token are ignored.
     fn at_worker(&self, node: &mut Worker, disk: &mut Disk, from: NodeId, message: &Message, cx: &mut Context) {
+        // A grant or a pong counts as an answer only if it comes in time.
+        if matches!(message, Message::Busy | Message::Created(_) | Message::Extended(..) | Message::Children(..)) {
+            node.heard = cx.monotonic();
+        }
         let waits = |token| node.phase == Phase::Queued && token == node.token;
         match *message {
             Message::Granted(grant) | Message::Created(grant) => self.on_granted(node, grant, cx),
             Message::Extended(token, sent) if token == node.token => self.on_extended(node, sent, cx),
+            Message::Pong(sent) => self.on_pong(node, sent, cx),
             Message::Lost(token) if token == node.token => self.on_lost(node, disk, cx),
             Message::Listed(token, ref queue) if waits(token) => self.on_listed(node, disk, queue, cx),
             Message::Children(token, ref queue) if waits(token) => self.on_children(node, disk, queue, cx),

@@ -92,8 +92,19 @@ impl Locks {
         match watched {
             Some(watched) => cx.send(Self::SERVICE, Message::Exists(node.token, *watched)),
             None if cx.monotonic() < node.until => self.take(node, cx),
-            None => cx.note(Note::TooLate),
+            None => self.miss_turn(node, disk, cx),
         }
+    }
+
+    /// If a waiter's renewals were always confirmed too late, its entry would block the queue. So it starts again.
+    fn miss_turn(&self, node: &mut Worker, disk: &mut Disk, cx: &mut Context) {
+        cx.note(Note::TooLate);
+        if self.edition.is_before(4) {
+            return;
+        }
+        cx.send(Self::SERVICE, Message::Release(node.token));
+        cx.disarm(Timer::Renew);
+        self.attempt(node, disk, cx);
     }
 
     /// Step 5: the deleted entry may have been another waiter, so the worker lists the queue again.

@@ -142,6 +142,8 @@ pub struct Worker {
     pub token: Token,
     /// The end of the lease on the worker's monotonic clock.
     pub until: Micros,
+    /// When its attempt began, or the service last answered it.
+    pub heard: Micros,
     /// The value that it read.
     pub value: u64,
     /// The number of retries of its current request.

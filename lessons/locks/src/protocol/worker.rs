@@ -43,7 +43,7 @@ impl Locks {
     /// Begins a new attempt to take the lock.
     pub(super) fn attempt(&self, node: &mut Worker, disk: &mut Disk, cx: &mut Context) {
         renumber(node, disk);
-        node.phase = Phase::Asking;
+        (node.phase, node.heard) = (Phase::Asking, cx.monotonic());
         self.ask(node, cx);
     }
 
@@ -54,7 +54,7 @@ impl Locks {
             Mode::Queue => Message::Create(node.attempt, cx.monotonic()),
             Mode::Redlock => return self.ask_all(node, cx),
         };
-        cx.send(Self::SERVICE, message);
+        self.request_lease(node, message, cx);
         self.back_off(node, cx);
     }
 

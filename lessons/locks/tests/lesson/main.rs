@@ -1,6 +1,7 @@
 //! The tests that every lesson passes.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod deaf;
 mod drift;
 mod late;
 mod practice;
