@@ -188,10 +188,10 @@ pub static PARAMS: [Param; 20] = [
     param!("variant", variants VARIANTS,
         help: ("Leaves out a rule that the design relies on.", "去掉设计所依赖的一条规则。")),
     param!("rule", built of RULES),
-    param!(edition, newest: 3,
+    param!(edition, newest: 4,
         help: (
-            "In edition 1, the backup can miss orders after a failover, and a standby can take a restore. Editions 1 and 2 run the first edition of Raft, and in their links timers can run out too early if a slow node's clock changes its rate.",
-            "在第 1 版中，故障切换之后备份可能漏掉订单，备库也可能接受恢复。第 1、2 版使用 Raft 的第 1 版；在它们的链接中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。",
+            "In edition 1, the backup can miss orders after a failover, and a standby can take a restore. Editions 1 and 2 run the first edition of Raft, and in their links timers can run out too early if a slow node's clock changes its rate. In editions 1 to 3, a primary that gets no lease is never replaced while its heartbeats arrive.",
+            "在第 1 版中，故障切换之后备份可能漏掉订单，备库也可能接受恢复。第 1、2 版使用 Raft 的第 1 版；在它们的链接中，如果变慢的节点的时钟改变了快慢，定时器可能提前到期。在第 1 至 3 版中，只要心跳还能送达，收不到租约的主库就永远不会被替换。",
         )),
 ];
 

@@ -119,6 +119,10 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             label: ("holds {length}", "已有 {length} 条"),
         }
         Beat(_) => { kind: Periodic, exchange: Asks, letters: "B", handler: "on_message", label: ("heartbeat", "心跳") }
+        Unleased(_) => {
+            kind: Periodic, exchange: Asks, letters: "B−", handler: "on_message",
+            label: ("heartbeat, no lease", "心跳，无租约"),
+        }
         Lease(_) => { kind: Periodic, exchange: Answers, letters: "L", handler: "on_message", label: ("lease", "租约") }
         Promoted => {
             kind: Control, exchange: Asks, letters: "N", handler: "on_message",

@@ -186,7 +186,12 @@ impl Database {
             // A primary that has been replaced stops beating and shipping.
             _ if disk.is_promoted => {}
             (Timer::Beat, Some(monitor)) => {
-                cx.send(monitor, Message::Beat(cx.monotonic()));
+                let now = cx.monotonic();
+                if self.serves(shop, disk, cx.me(), now) || shop.edition.is_before(4) {
+                    cx.send(monitor, Message::Beat(now));
+                } else {
+                    cx.send(monitor, Message::Unleased(now));
+                }
                 cx.arm(Timer::Beat, BEAT_EVERY);
             }
             (Timer::Alone, _) => {

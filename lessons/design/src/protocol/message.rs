@@ -68,6 +68,8 @@ pub enum Message {
     Raft(raft::protocol::Message),
     /// The sender is the Raft leader of this term.
     Leads(Term),
+    /// The beat of a primary that cannot serve, because it has no lease.
+    Unleased(Micros),
 }
 
 impl Message {

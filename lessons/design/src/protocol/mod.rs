@@ -55,6 +55,7 @@ pub(crate) use cache::{Cache, PAGES};
 pub(crate) use database::{Database, LARGE_WORK, SMALL_WORK};
 pub(crate) use design::{Backup, Checks, Design, Part, Payment, Retries, Standby};
 pub(crate) use message::{Call, Entry, Message, Note, ORDER_EVERY, Request, Timer, Wait, is_order};
+pub(crate) use monitor::Monitor;
 pub(crate) use orders::Orders;
 pub(crate) use replica::table_to_be;
 pub(crate) use server::{Server, WORKERS};
@@ -102,7 +103,7 @@ pub struct Shop {
     pub(crate) followed: u32,
     pub(crate) variants: Variants<Variant>,
     /// In edition 1, the backup trusts a replaced primary, and a standby takes a restore. Editions 1 and 2 have the first
-    /// edition of Raft.
+    /// edition of Raft. Before edition 4, a primary without a lease beats like any other.
     pub(crate) edition: Edition,
 }
 
@@ -121,8 +122,8 @@ pub enum Node {
     Database(Database),
     /// The provider, which keeps everything on disk.
     Provider,
-    /// The monitor, and when it last heard from the primary.
-    Monitor(Micros),
+    /// The monitor.
+    Monitor(Monitor),
     /// The backup, and how much of the log it has read.
     Backup(u32),
 }
@@ -193,7 +194,7 @@ impl Protocol for Shop {
             Part::Database(_) => Node::Database(Database::boot(self, disk, cx)),
             Part::Server(_) => Node::Server(Server::boot(self, cx)),
             Part::Cache(_) => Node::Cache(Cache::boot(cx)),
-            Part::Monitor => Node::Monitor(monitor::boot(self, cx)),
+            Part::Monitor => Node::Monitor(Monitor::boot(self, cx)),
             Part::Backup => Node::Backup(backup::boot(cx)),
         }
     }
@@ -206,7 +207,7 @@ impl Protocol for Shop {
             Node::Cache(cache) => cache.on_message(from, message, cx),
             Node::Database(database) => database.on_message(self, disk, from, message, cx),
             Node::Provider => provider::on_message(self, disk, from, message, cx),
-            Node::Monitor(heard_at) => monitor::on_message(self, heard_at, disk, message, cx),
+            Node::Monitor(monitor) => monitor.on_message(self, disk, message, cx),
             Node::Backup(read) => backup::on_message(self, read, disk, from, message),
         }
     }
@@ -219,7 +220,7 @@ impl Protocol for Shop {
             Node::Cache(_) => {}
             Node::Database(database) => database.on_timer(self, disk, timer, cx),
             Node::Provider => provider::on_timer(timer, cx),
-            Node::Monitor(heard_at) => monitor::on_timer(self, *heard_at, disk, cx),
+            Node::Monitor(monitor) => monitor.on_timer(self, disk, cx),
             Node::Backup(read) => backup::on_timer(self, *read, disk, cx),
         }
     }

@@ -1,5 +1,7 @@
 //! The monitor, which promotes the standby when the primary falls silent. Its answers are the primary's leases.
 //!
+//! A primary that gets no lease in time still beats, but serves nobody. It says so, and after a while counts as silent.
+//!
 //! [paper]: https://doi.org/10.1145/74850.74870
 
 use super::{Disk, Message, Note, PRIMARY, Part, Shop, Timer, Variant};
@@ -11,41 +13,57 @@ const SILENCE: Micros = Micros::from_ms(600);
 pub const LEASE: Micros = Micros::from_ms(800);
 /// A lease is over by then, even on a clock that is a little slow.
 pub const AFTER_LEASE: Micros = Micros::from_s(1);
+/// How long a primary may be without a lease. That is enough for one that restarts just before it would be replaced.
+const UNLEASED_MAX: Micros = Micros::from_s(2);
 const ANNOUNCE_EVERY: Micros = Micros::from_ms(500);
 
 fn patience(shop: &Shop) -> Micros {
     if shop.design.has_fencing && !shop.variants.has(Variant::PromotesEarly) { AFTER_LEASE } else { SILENCE }
 }
 
-/// It may have granted a lease just before it crashed, so it waits as if it had.
-pub fn boot(shop: &Shop, cx: &mut Cx<Shop>) -> Micros {
-    cx.arm(Timer::Tick, patience(shop));
-    cx.monotonic()
+/// What the monitor knows of the primary.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub struct Monitor {
+    /// When it last granted a lease.
+    granted_at: Micros,
+    /// When it last heard that the primary serves.
+    served_at: Micros,
 }
 
-pub fn on_message(shop: &Shop, heard_at: &mut Micros, disk: &Disk, message: &Message, cx: &mut Cx<Shop>) {
-    if let Message::Beat(sent_at) = *message
-        && !disk.is_promoted
-    {
-        *heard_at = cx.monotonic();
-        cx.send(PRIMARY, Message::Lease(sent_at));
+impl Monitor {
+    /// It may have granted a lease just before it crashed, so it waits as if it had.
+    pub(super) fn boot(shop: &Shop, cx: &mut Cx<Shop>) -> Self {
         cx.arm(Timer::Tick, patience(shop));
+        Self { granted_at: cx.monotonic(), served_at: cx.monotonic() }
     }
-}
 
-/// Promotes the standby, and keeps saying so, because messages can be lost.
-pub fn on_timer(shop: &Shop, heard_at: Micros, disk: &mut Disk, cx: &mut Cx<Shop>) {
-    if !disk.is_promoted {
-        // A timer can be made to fire early. A shorter wait could round to none on a fast clock.
-        let left = heard_at + patience(shop) - cx.monotonic();
-        if left > Micros::ZERO {
-            return cx.arm(Timer::Tick, left.max(Micros::from_ms(1)));
+    pub(super) fn on_message(&mut self, shop: &Shop, disk: &Disk, message: &Message, cx: &mut Cx<Shop>) {
+        let (Message::Beat(sent_at) | Message::Unleased(sent_at)) = *message else { return };
+        let now = cx.monotonic();
+        if matches!(message, Message::Beat(_)) {
+            self.served_at = now;
         }
-        disk.is_promoted = true;
-        cx.note(Note::Promotes);
+        if !disk.is_promoted && now < self.served_at + UNLEASED_MAX {
+            self.granted_at = now;
+            cx.send(PRIMARY, Message::Lease(sent_at));
+            cx.arm(Timer::Tick, patience(shop));
+        }
     }
-    for id in shop.design.nodes(|part| matches!(part, Part::Database(_) | Part::Server(_) | Part::Backup)) {
-        cx.send(id, Message::Promoted);
+
+    /// Promotes the standby, and keeps saying so, because messages can be lost.
+    pub(super) fn on_timer(&self, shop: &Shop, disk: &mut Disk, cx: &mut Cx<Shop>) {
+        if !disk.is_promoted {
+            // A timer can be made to fire early. A shorter wait could round to none on a fast clock.
+            let left = self.granted_at + patience(shop) - cx.monotonic();
+            if left > Micros::ZERO {
+                return cx.arm(Timer::Tick, left.max(Micros::from_ms(1)));
+            }
+            disk.is_promoted = true;
+            cx.note(Note::Promotes);
+        }
+        for id in shop.design.nodes(|part| matches!(part, Part::Database(_) | Part::Server(_) | Part::Backup)) {
+            cx.send(id, Message::Promoted);
+        }
+        cx.arm(Timer::Tick, ANNOUNCE_EVERY);
     }
-    cx.arm(Timer::Tick, ANNOUNCE_EVERY);
 }

@@ -1,9 +1,10 @@
 //! Tests that a property is guaranteed only by designs with the mechanism for it; otherwise its verdict is "unclaimed".
-//! Also tests the two corrections to the backup in edition 2.
+//! Also tests the two corrections to the backup in edition 2, and that to the monitor in edition 4.
 
 use engine::checks::Verdict;
 use kit::{Setting, given};
-use lesson_design::DesignLesson as This;
+use lesson_design::{DesignLesson as This, ENTRY, LASTING_SEARCH};
+use testkit::suites::lasting::assert_finds;
 
 /// The verdict in a word.
 fn verdict(settings: &[Setting], script: &str, property: &str) -> &'static str {
@@ -80,4 +81,33 @@ fn a_standby_takes_no_restore_before_it_knows_of_its_promotion() {
         "0s request U order; 1500ms request D1 delete; 3s cut M-D1; 3s cut M>D2; 4500ms request BK restore; 5s end";
     let restored = restores(given![BACKED_UP; "standby" = "sync", "crowd" = "off"], script);
     assert_eq!(restored.map(|notes| notes.len()), [1, 0]);
+}
+
+const LEASED: &[Setting] = given!["standby" = "sync", "failover" = "on", "fencing" = "on", "crowd" = "off"];
+
+#[test]
+fn a_primary_that_gets_no_lease_in_time_is_replaced() {
+    for fault in ["cut M>D1", "latency M>D1 fixed 1s"] {
+        let confirmed = [3, 4].map(|edition| {
+            let script = format!("1s {fault}; 6s request U order; 8s end");
+            let played = testkit::played::<This>(&[LEASED, &[("edition", edition)]].concat(), 1, &script);
+            assert!(played.failed().is_empty());
+            played.replies().count()
+        });
+        assert_eq!(confirmed, [0, 1], "{fault}");
+    }
+}
+
+#[test]
+fn a_primary_that_is_briefly_without_a_lease_stays() {
+    for acts in ["1s crash D1; 1700ms restart D1", "1s crash M; 5s restart M", "1s cut M>D1; 3s heal all"] {
+        let played = testkit::played::<This>(LEASED, 1, &format!("{acts}; 10s end"));
+        assert!(played.notes().all(|(_, note)| format!("{note:?}") != "Promotes"), "{acts}");
+    }
+}
+
+#[test]
+fn the_search_with_lasting_faults_finds_the_primary_that_edition_3_never_replaces() {
+    let settings = given![LEASED; "queue" = "bounded", "payment" = "timeout", "retries" = "backoff", "edition" = 3];
+    assert_finds(&ENTRY, &LASTING_SEARCH, settings, "each-request");
 }
