@@ -81,7 +81,7 @@ built! {
 
 /// The lesson's parameters.
 #[rustfmt::skip]
-pub static PARAMS: [Param; 23] = [
+pub static PARAMS: [Param; 24] = [
     param!("mode",
         among ["together" => ("k of n", "n 中取 k"), "standby" => ("Standby", "备用"), "repair" => ("Repair", "维修")],
         default: "together",
@@ -172,6 +172,11 @@ pub static PARAMS: [Param; 23] = [
         help: ("The two clients take turns.", "两个客户端轮流发出请求。")),
     param!(latency 1..=50, default: 40),
     param!("rule", built of RULES),
+    param!(edition, newest: 2,
+        help: (
+            "In edition 1, an active module that is late with every result stays in service.",
+            "在第 1 版中，主用模块即使每个结果都迟到，也不会被停用。",
+        )),
 ];
 
 // Values of the parameter `mode`.
@@ -236,6 +241,7 @@ impl Lesson for This {
                 common_ppm: ppm("beta_pct"),
             }),
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
+            edition: params.edition(&PARAMS),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {

@@ -17,7 +17,7 @@ use kit::session::words::{NamesOf, parse, play};
 use kit::session::{Claims, Lesson, Params, Session};
 use kit::{Setting, given, notes};
 use testkit::mistakes_differ;
-use testkit::{requests_read_back, watched};
+use testkit::{played, requests_read_back, watched};
 
 const STANDBY: &[Setting] = given!["mode" = "standby"];
 const DRILLED: &[Setting] = given![STANDBY; "drill_s" = 10];
@@ -52,6 +52,31 @@ fn only_a_switch_drill_finds_a_disabled_takeover() {
         |settings| nodes_noting(&run(settings, &[(1, M2, NodeFault::Lie(OFF))], 19), Note::Halted(Cause::Broken));
     assert_eq!(found(DRILLED), [M2]);
     assert_eq!(found(given![DRILLED; "drill" = "side"]), []);
+}
+
+/// Whether a request is served after the first ten seconds.
+fn is_served_later(settings: &[Setting], script: &str) -> bool {
+    let run = played::<This>(settings, 1, script);
+    let later = run.records.partition_point(|record| record.at < Micros::from_s(10));
+    notes(&run.records[later..]).any(|(_, note)| matches!(note, Note::Served(_)))
+}
+
+#[test]
+fn no_spare_replaces_an_active_module_that_is_cut_off_from_the_front_end() {
+    assert!(!is_served_later(STANDBY, "1s cut F>M1; 130s end"));
+    assert!(!is_served_later(STANDBY, "1s cut M2>F; 2s crash M1; 130s end"));
+    // Here F's order to stop arrives.
+    assert!(is_served_later(STANDBY, "1s cut M1>F; 20s end"));
+}
+
+#[test]
+fn a_spare_replaces_an_active_module_that_is_late_with_every_result() {
+    for script in ["1s slow M1 600ms; 20s end", "1s latency F>M1 fixed 1200ms; 20s end"] {
+        assert!(!is_served_later(given![STANDBY; "edition" = 1], script), "{script}");
+        assert!(is_served_later(STANDBY, script), "{script}");
+        let resending = played::<This>(given![STANDBY; "resend" = "on"], 1, script);
+        assert!(notes(&resending.records).any(|(id, note)| (id, *note) == (M2, Note::TookOver)), "{script}");
+    }
 }
 
 #[test]

@@ -1,11 +1,13 @@
 //! The faults that may last for ever.
 
 use crate::protocol::Redundancy;
-use engine::sim::{Micros, World};
+use engine::sim::{Micros, NodeId, World};
 use kit::session::{Faulty, Lasting, Tolerance};
 
 /// Short enough that a job meets its deadline.
 const DELAY_MAX: Micros = Micros::from_ms(150);
+/// Longer than a deadline, and than the silence after which a spare takes over.
+const TOO_SLOW: Micros = Micros::from_s(5);
 
 /// The front end has no substitute, so it may only be slow.
 pub fn declared(world: &World<Redundancy>) -> Tolerance<Redundancy> {
@@ -17,13 +19,22 @@ pub fn declared(world: &World<Redundancy>) -> Tolerance<Redundancy> {
     let lost = Faulty::among(&modules, spare)
         .down()
         .cut(&peers)
-        .excusing("all-back", ("a module that stays down does not return", "一直崩溃的模块不会恢复"));
+        .slow(TOO_SLOW)
+        .slow_links(&all, TOO_SLOW)
+        .excusing("all-back", ("a faulty module may stay out of service", "有故障的模块可能一直不能投入使用"));
     let slow = Faulty::among(&all, 2).slow(DELAY_MAX).slow_links(&all, DELAY_MAX);
     let reason = ("every module is needed", "每个模块都不可缺少");
-    let tolerance = Tolerance::of([lost, slow]).not(Lasting::Down, reason).not(Lasting::Cut, reason);
+    let tolerance =
+        Tolerance::of([lost, slow]).not(Lasting::Down, reason).not(Lasting::Cut, reason).provided(has_capacity);
     if plant.restart.is_none() {
         // Halts add up for ever, until too few modules are left. That takes no further fault.
         return tolerance.serving(|_| false, |_| true);
     }
     tolerance
+}
+
+/// Overloaded modules can refuse different jobs, so that none gets enough results.
+fn has_capacity(world: &World<Redundancy>, _: &[NodeId]) -> bool {
+    let plant = world.protocol();
+    plant.ask_every.is_none_or(|every| plant.work <= every)
 }

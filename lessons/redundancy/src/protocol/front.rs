@@ -14,7 +14,7 @@ use engine::sim::{Cx, Micros, NodeId};
 pub const DEADLINE: Micros = Micros::from_s(1);
 /// The largest number of unanswered requests. Further ones fail at once.
 const OPEN_MAX: usize = 64;
-/// The active module is taken out of service after this many unanswered jobs in a row.
+/// The active module is taken out of service after this many missed deadlines in a row.
 const MISSES_MAX: u8 = 3;
 
 // How `close` ends a request.
@@ -54,7 +54,7 @@ pub struct Front {
     pub failed: u32,
     /// The index of the module that was tested last.
     pub(super) last_drilled: u16,
-    /// How many jobs in a row the active module has left unanswered.
+    /// How many deadlines in a row the active module has missed.
     misses: u8,
     /// The job that waits for the next active module.
     kept: Option<Job>,
@@ -101,7 +101,9 @@ impl Redundancy {
             return;
         }
         front.credit(from, id, cx);
-        if front.active == Some(from) {
+        // If a late result counted, a module that misses every deadline would never be replaced.
+        let is_in_time = front.find(id).is_some_and(|open| open.sent_to == Some(from));
+        if front.active == Some(from) && (is_in_time || self.edition.is_first()) {
             front.misses = 0;
         }
         let Some(open) = front.find(id) else { return };

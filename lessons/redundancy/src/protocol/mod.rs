@@ -38,6 +38,7 @@ pub use module::{Module, State};
 pub use standby::priority;
 pub use wear::{Wear, exponential};
 
+use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};
 use engine::sim::{Cx, Lie, Micros, NodeId, Protocol};
 
@@ -130,6 +131,8 @@ pub struct Redundancy {
     pub wear: Option<Wear>,
     /// The deviations.
     pub variants: Variants<Variant>,
+    /// In edition 1, a late result makes up for the deadlines that the active module has missed.
+    pub edition: Edition,
 }
 
 /// The volatile state of a node.
