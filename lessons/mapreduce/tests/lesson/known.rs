@@ -45,6 +45,13 @@ fn a_finished_map_is_repeated_and_a_finished_reduce_is_not() {
 }
 
 #[test]
+fn only_a_backup_attempt_gets_round_a_worker_that_cannot_reach_the_store() {
+    let has_ended = |settings| job(&started(settings, "0s cut W3>F; 30s end")).took.is_some();
+    assert!(!has_ended(&[]));
+    assert!(has_ended(given!["backups" = "on"]));
+}
+
+#[test]
 fn an_attempt_that_stops_anywhere_leaves_two_lines_with_a_rename_and_up_to_four_without() {
     let lengths = |settings| {
         let lines = |ms| file(&started(settings, &format!("{ms}ms crash W3; 8s end")), 1).len();
