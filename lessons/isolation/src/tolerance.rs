@@ -12,13 +12,17 @@ pub fn declared(world: &World<Isolation>, pace: Micros) -> Tolerance<Isolation> 
         Some(limit) => {
             let down = Faulty::among(&clients, clients.len() - 1).down();
             let too_slow = limit + limit;
-            let quiet = Faulty::among(&clients, 1).cut(&[DB]).slow(too_slow).slow_links(&[DB], too_slow).excusing(
-                "answered",
-                (
-                    "a client that stays quiet for too long is aborted each time",
-                    "沉默太久的客户端，其事务每次都会被中止",
-                ),
-            );
+            let quiet = Faulty::among(&clients, clients.len() - 1)
+                .cut(&[DB])
+                .slow(too_slow)
+                .slow_links(&[DB], too_slow)
+                .excusing(
+                    "answered",
+                    (
+                        "a client that stays quiet for too long is aborted each time",
+                        "沉默太久的客户端，其事务每次都会被中止",
+                    ),
+                );
             // A statement and its answer must take less than the limit, even if both ends and their link are slow.
             Tolerance::of([down, quiet, slow(Micros(limit.0 / 5))])
         }

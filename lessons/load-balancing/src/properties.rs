@@ -98,7 +98,7 @@ const QUEUE_MIN: u16 = 8;
 const TIMEOUT_MIN_REQUESTS: u64 = 15;
 
 /// Whether even random choices rarely fail. At 75 % utilisation, a queue of eight refuses 2.7 % of its requests.
-fn has_headroom(protocol: &Balancing) -> bool {
+pub(crate) fn has_headroom(protocol: &Balancing) -> bool {
     let heaviest = u64::from(protocol.first_weight);
     let weights = heaviest + u64::from(protocol.servers) - 1;
     // The first server gets `heaviest / weights` of the requests. One arrives every `gap`, and takes `work`.

@@ -1,5 +1,6 @@
 //! The faults that may last for ever.
 
+use crate::properties::has_headroom;
 use crate::protocol::{Balancing, Check};
 use engine::sim::{Micros, World};
 use kit::session::{Faulty, Lasting, Tolerance};
@@ -13,6 +14,8 @@ pub fn declared(world: &World<Balancing>) -> Tolerance<Balancing> {
     let (servers, balancers) = (Vec::from_iter(protocol.server_ids()), Vec::from_iter(protocol.balancer_ids()));
     let all = Vec::from_iter(world.ids());
     let slow = Tolerance::of([Faulty::among(&servers, 1).slow(DELAY_MAX).slow_links(&all, DELAY_MAX)]);
+    // Overloaded queues can make every request time out, without any fault.
+    let slow = slow.provided(|world, _| has_headroom(world.protocol()));
     if protocol.settings.check == Check::Off {
         let reason =
             ("without probes, a dead server goes on getting requests", "没有探测，请求会继续发往已失效的服务器");
