@@ -71,8 +71,9 @@ fn a_lease_holds_in_a_new_run_and_the_old_link_says_why_it_does_not() {
     let link = RELEASED.lines().rfind(|row| row.starts_with("primary-backup ")).unwrap().rsplit(' ').next().unwrap();
     let (old, warnings) = run_command(&["primary-backup", "--link", link], "");
     assert!(old["held"] == false && warnings.contains("timers can run out too early"), "{warnings}");
-    for report in [new, old] {
-        let (replayed, _) = run_command(&settings, report["script"].as_str().unwrap());
+    let old_settings = [&settings[..], &["--param", "edition=2"]].concat();
+    for (report, settings) in [(new, &settings[..]), (old, &old_settings[..])] {
+        let (replayed, _) = run_command(settings, report["script"].as_str().unwrap());
         assert_eq!([&replayed["digest"], &replayed["link"]], [&report["digest"], &report["link"]]);
     }
 }

@@ -1,8 +1,9 @@
 //! `netsplit fuzz --lasting-faults`, and the lessons' declarations for it.
 
-use super::{assert_line_refused, run_line};
+use super::{assert_line_refused, link_of, run_line};
 use crate::common::cli::text;
 use netsplit::lessons;
+use serde_json::Value;
 
 #[test]
 fn every_lesson_declares_each_kind_of_lasting_fault_or_gives_a_reason() {
@@ -26,4 +27,26 @@ fn one_lesson_says_what_is_tried_and_what_is_not() {
     assert!(printed.contains("\nnot tried  a direction that stays cut, because "), "{printed}");
     assert_eq!(output.status.code(), Some(0), "{printed}");
     assert_line_refused("fuzz raft --seeds 0..4 --lasting-faults --late-messages", "", "--late-messages");
+}
+
+/// Edition 3 lets a worker that hears nothing keep the lock.
+#[test]
+fn a_starved_client_is_found_only_if_the_fault_lasts_and_the_shrunk_run_keeps_that_fault() {
+    let json = |line: &str| {
+        let output = run_line(&format!("{line} --json"), "");
+        (serde_json::from_slice::<Value>(&output.stdout).unwrap(), output.status.code())
+    };
+    assert_eq!(json("fuzz locks --param edition=3 --seeds 0..64").1, Some(0));
+    let (found, status) = json("fuzz locks --param edition=3 --seeds 0..64 --lasting-faults --minimise");
+    let small = &found["lessons"][0]["violations"][0]["small"];
+    assert_eq!((small["property"].as_str(), status), (Some("each-request"), Some(1)));
+    assert!(small["acts"].as_u64() <= Some(4) && small["script"].to_string().contains("cut K>W1"), "{small}");
+    let (run, _) = json(&format!("run locks --link {}", link_of(small)));
+    assert_eq!(run["step"], small["step"]);
+}
+
+#[test]
+fn a_broken_variant_is_caught() {
+    let output = run_line("fuzz raft --variant no-up-to-date-check --seeds 0..500 --lasting-faults", "");
+    assert!(text(&output.stdout).contains("\nviolated  raft no-up-to-date-check"), "{}", text(&output.stdout));
 }

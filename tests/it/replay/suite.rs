@@ -493,11 +493,20 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "a write is repeated, and a disk is replaced",
         lesson: "consistent-hashing",
-        params: &[("clients", 2)],
+        params: &[("clients", 2), ("edition", 3)],
         seed: 9,
         script: "100ms pause R2\n100ms request C1 put k1 1\n1500ms request C2 put k1 2\n2s resume R2\n3s crash S4\n\
                  3100ms wipe S4\n6s end",
         digest: "a02e0b343f4e3c53",
+    },
+    Case {
+        name: "writes are passed on to the owner, which crashes",
+        lesson: "consistent-hashing",
+        params: &[("clients", 2)],
+        seed: 10,
+        script: "100ms cut R2>S1\n100ms cut S1>S4\n100ms request C1 put k4 1\n400ms crash S1\n500ms request C2 put k4 2\n\
+                 3s crash S2\n3100ms wipe S2\n6s end",
+        digest: "ea721fa9b0761b96",
     },
     Case {
         name: "the replies of the backup are lost",

@@ -1,7 +1,6 @@
 //! The correct protocol keeps its promises under the lasting faults that its lesson declares.
 
 use super::correct::{describe_settings, params};
-use crate::Tested;
 use crate::seeds::{all_hold, first_caught};
 use kit::Setting;
 use kit::entry::Entry;
@@ -12,13 +11,12 @@ const RUNS: u64 = 600;
 /// The runs within which a fault must be found.
 const FINDING_RUNS_MAX: u64 = 400;
 
-pub fn lasting_faults_break_no_promise(entry: &Tested, search: &LastingSearch) {
-    let (settings, known) = (entry.fuzzed(), entry.rows("known-failures.txt"));
+pub fn lasting_faults_break_no_promise(entry: &Entry, search: &LastingSearch) {
+    let settings = entry.fuzzed();
     all_hold(&format!("{} with lasting faults", entry.about.id), RUNS, |seed| {
         let params = &settings[seed as usize % settings.len()];
         let outcome = search.run(params, seed).expect("these parameters are allowed");
-        let violation = outcome.violation.filter(|it| !known.iter().any(|row| row == it.property));
-        assert_eq!(violation, None, "{}, seed {seed}", describe_settings(entry, params));
+        assert_eq!(outcome.violation, None, "{}, seed {seed}", describe_settings(entry, params));
         outcome.steps
     });
 }
