@@ -30,6 +30,7 @@ mod explore_search;
 mod export;
 mod fault_and_request;
 mod free_play;
+mod guided;
 mod history;
 mod hostile;
 mod hunt;

@@ -28,6 +28,10 @@ pub(in crate::cli) struct FuzzArgs {
     /// be served, and each promise of progress kept.
     #[arg(long, conflicts_with_all = ["disk_faults", "late_messages"])]
     pub lasting_faults: bool,
+    /// After each seed's usual run, go on from saved worlds, and aim faults at events. This finds violations that need
+    /// several rare events. With `--minimise`, it also searches for a shorter run.
+    #[arg(long, conflicts_with_all = ["lasting_faults", "late_messages"])]
+    pub guided: bool,
     /// Shrink the failing run, and print it as a script: fewer acts, fewer nodes, an earlier
     /// violation.
     #[arg(long, alias = "minimize")]

@@ -225,6 +225,8 @@ fn play(job: &Job, seed: u64, args: &FuzzArgs) -> Result<FuzzOutcome, ParamError
         lessons::late_search(job.entry.about).run(&params_of(job, seed, args), seed)
     } else if args.lasting_faults {
         lessons::lasting_search(job.entry.about).run(&job.params, seed)
+    } else if args.guided {
+        (job.entry.fuzz_guided)(&job.params, seed, &args.disk_faults)
     } else {
         (job.entry.fuzz_disks)(&job.params, seed, &args.disk_faults)
     }
@@ -238,6 +240,8 @@ fn minimised(entry: &Entry, params: &Params, seed: u64, args: &FuzzArgs) -> Resu
         lessons::late_search(entry.about).minimise(params, seed, SHRINK_MAX)
     } else if args.lasting_faults {
         lessons::lasting_search(entry.about).minimise(params, seed, SHRINK_MAX)
+    } else if args.guided {
+        (entry.minimise_guided)(params, seed, &args.disk_faults, SHRINK_MAX)
     } else {
         (entry.minimise)(params, seed, &args.disk_faults, SHRINK_MAX)
     };

@@ -57,6 +57,8 @@ pub struct Hunt {
     pub property: Option<String>,
     /// How many runs under random faults.
     pub runs_max: u32,
+    /// Whether a guided search follows each of them.
+    pub is_guided: bool,
     /// The ways in which disks fail in those runs.
     pub disk_faults: Vec<DiskFault>,
     /// The bounds of the exhaustive search.

@@ -358,6 +358,8 @@ fn hunt(entry: &'static Entry, built: Built) -> Option<Hunt> {
         variant: None,
         property: None,
         runs_max: BUILT_RUNS,
+        // Stored solutions were judged by the random runs alone.
+        is_guided: false,
         disk_faults: Vec::new(),
         budgets: Budgets::default(),
         states_max: 0,

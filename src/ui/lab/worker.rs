@@ -199,7 +199,10 @@ async fn search_for_failure(hunt: &Hunt, part: Part) {
         None => None,
     };
     let hunter = lesson.and_then(|(entry, begin)| {
-        let hunter = begin(&hunt.link, &request).ok()?;
+        let mut hunter = begin(&hunt.link, &request).ok()?;
+        if hunt.is_guided {
+            hunter = hunter.guided();
+        }
         Some(match hunt.variant {
             Some(variant) => hunter.in_settings_of((entry.breakages)().get(variant)?),
             None => hunter,

@@ -5,14 +5,17 @@ use crate::checks::Kind;
 use crate::explore::Planned;
 use crate::explore::random::{Plan, plan};
 use crate::internal::attempt::{Attempt, Broken, Origin, keep_asking};
+use crate::internal::guided::{self, Guided, Particulars};
 use crate::internal::shrink::{Case, Effort, Shrinker};
-use crate::sim::{Input, Micros, NodeFault, Protocol, Target};
+use crate::sim::{Input, Micros, NodeFault, NodeId, Payload, Protocol, Target, World};
 use core::ops::Range;
 use std::rc::Rc;
 
 /// Removing an act changes the random delays of later messages, which may hide the failure by chance. So a smaller
 /// script is also tried with this many other seeds.
 const OTHER_SEEDS: u64 = 15;
+/// The memory that a request is taken to leave behind: about that of an entry in a replicated log.
+const REQUEST_BYTES: usize = 2_400;
 
 impl<P: Protocol> Check<P> {
     /// Runs the protocol once for each seed, up to the first failure. Nodes crash, pause and slow down, clocks go wrong,
@@ -24,6 +27,32 @@ impl<P: Protocol> Check<P> {
     /// When there are no seeds.
     #[track_caller]
     pub fn fuzz(&self, seeds: Range<u64>) -> Report {
+        self.search(seeds, |_, attempt, _| attempt)
+    }
+
+    /// Like [`Check::fuzz`], but after each seed's run it goes on from saved worlds, and aims faults at events. That
+    /// finds violations of an *always* that need several rare events, and shorter scripts. A seed takes about three
+    /// times as long, and the saved worlds take up to about 50 MB.
+    ///
+    /// # Panics
+    /// When there are no seeds.
+    #[track_caller]
+    pub fn fuzz_guided(&self, seeds: Range<u64>) -> Report {
+        self.search(seeds, |seed, mut attempt, report| {
+            let start = Rc::new(self.start(seed));
+            let root = guided::root(&start, Rc::new(Requests(self.setting.requests.clone())));
+            let mut guided = Guided::new(start, root, Micros::ZERO, &self.setting, seed);
+            if attempt.broke.is_none() && attempt.steps < self.steps_max {
+                attempt = guided.search(attempt.steps).unwrap_or(attempt);
+            }
+            report.steps += guided.steps();
+            guided.shortest(attempt, self.shrink_max, &mut |_, _| true)
+        })
+    }
+
+    /// `go_on` gets each seed's run, and returns the run to be judged.
+    #[track_caller]
+    fn search(&self, seeds: Range<u64>, go_on: impl Fn(u64, Attempt, &mut Report) -> Attempt) -> Report {
         assert!(!seeds.is_empty(), "there are no seeds in {seeds:?}");
         let mut report = Report::default();
         for seed in seeds {
@@ -35,6 +64,7 @@ impl<P: Protocol> Check<P> {
                 report.failure = self.nondeterminism(seed, &attempt);
             }
             if report.failure.is_none() {
+                let attempt = go_on(seed, attempt, &mut report);
                 report.failure = self.failure_of(seed, attempt);
             }
             if report.failure.is_some() {
@@ -108,6 +138,19 @@ impl<P: Protocol> Check<P> {
             let broke = attempt.broke.clone()?;
             Some((seed.wrapping_add(offset), attempt, broke))
         })
+    }
+}
+
+/// The requests of a check, which are the same in every world.
+struct Requests(Vec<(NodeId, Payload)>);
+
+impl<P: Protocol> Particulars<P> for Requests {
+    fn requests(&self, _: &World<P>) -> Vec<(NodeId, Payload)> {
+        self.0.clone()
+    }
+
+    fn bytes(&self, _: &World<P>, requests: usize) -> usize {
+        requests * REQUEST_BYTES
     }
 }
 

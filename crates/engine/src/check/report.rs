@@ -47,7 +47,7 @@ pub struct Failure {
     pub property: &'static str,
     /// What more is known, in words; may be empty.
     pub why: String,
-    /// The seed of the run that failed. For a random run, `fuzz(seed..seed + 1)` finds the failure again.
+    /// The seed of the run that failed. For a random run, the same search of `seed..seed + 1` finds it again.
     pub seed: u64,
     /// The seed of the world in which the script fails. Shrinking may have moved it to another.
     pub world_seed: u64,

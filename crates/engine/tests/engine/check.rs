@@ -115,6 +115,20 @@ fn a_violation_is_shrunk_and_found_again_by_its_seed() {
 }
 
 #[test]
+fn the_guided_search_passes_what_is_correct_and_finds_a_violation_again_by_its_seed() {
+    let [usual, guided] = [Check::fuzz, Check::fuzz_guided].map(|search| search(&check(Once::Correct), 0..100));
+    guided.assert_holds();
+    assert!(guided.steps > usual.steps * 3 / 2, "{guided} {usual}");
+    // Without a phase of faults, a seed's own plan can find nothing.
+    let check = check(Once::CountsCopies).phases(Micros::ZERO, Micros::from_s(5));
+    check.fuzz(0..100).assert_holds();
+    let report = check.fuzz_guided(0..100);
+    let failure = report.assert_fails();
+    assert_eq!((failure.cause, failure.property, failure.script.len()), (Cause::Violated, "counted once", 2));
+    assert_eq!(check.fuzz_guided(failure.seed..failure.seed + 1).assert_fails(), failure);
+}
+
+#[test]
 fn a_lack_of_progress_is_found_with_the_fault_that_causes_it() {
     let check = check(Once::ForgetsInACrash);
     for report in [check.fuzz(0..1_000), check.explore(BUDGETS)] {

@@ -19,7 +19,9 @@ use crate::session::{
     linearity,
 };
 #[cfg(not(target_arch = "wasm32"))]
-use crate::session::{FuzzOutcome, Minimised, StoredRun, Task, explore_on, fuzz, fuzz_disks, minimise};
+use crate::session::{
+    FuzzOutcome, Minimised, StoredRun, Task, explore_on, fuzz, fuzz_disks, fuzz_guided, minimise, minimise_guided,
+};
 use core::ops::Deref;
 #[cfg(not(target_arch = "wasm32"))]
 use engine::explore::FanOut;
@@ -94,6 +96,12 @@ pub struct Entry {
     /// [`crate::session::minimise`].
     #[cfg(not(target_arch = "wasm32"))]
     pub minimise: fn(&Params, u64, &[DiskFault], u32) -> Shrunk,
+    /// Like `fuzz_disks`, with the guided search too: see [`crate::session::fuzz_guided`].
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fuzz_guided: fn(&Params, u64, &[DiskFault]) -> Result<FuzzOutcome, ParamError>,
+    /// Like `minimise`, for what that finds: see [`crate::session::minimise_guided`].
+    #[cfg(not(target_arch = "wasm32"))]
+    pub minimise_guided: fn(&Params, u64, &[DiskFault], u32) -> Shrunk,
     /// Explores its reachable states: see [`crate::session::explore`].
     #[cfg(not(target_arch = "wasm32"))]
     pub explore: fn(&Params, &ExploreAsk, Look, FanOut) -> Result<ExploreOutcome, ParamError>,
@@ -261,6 +269,10 @@ impl Entry {
             safe_options: L::SAFE_OPTIONS,
             #[cfg(not(target_arch = "wasm32"))]
             minimise: minimise::<L>,
+            #[cfg(not(target_arch = "wasm32"))]
+            fuzz_guided: fuzz_guided::<L>,
+            #[cfg(not(target_arch = "wasm32"))]
+            minimise_guided: minimise_guided::<L>,
             #[cfg(not(target_arch = "wasm32"))]
             explore: |params, options, on_progress, fan| explore_on::<L>(params, options, on_progress, fan),
             #[cfg(not(target_arch = "wasm32"))]

@@ -94,7 +94,9 @@ pub use run::typed::Supplied;
 pub use search::explore::explore_on;
 pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link};
 pub use search::failure_search::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};
-pub use search::fuzz::{FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, minimise};
+pub use search::fuzz::{
+    FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, fuzz_guided, minimise, minimise_guided,
+};
 pub use search::lasting::LastingSearch;
 #[cfg(not(target_arch = "wasm32"))]
 pub use search::late::LateSearch;

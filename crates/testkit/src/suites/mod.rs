@@ -109,7 +109,8 @@ macro_rules! lesson_tests {
             code:
                 every_handler_that_a_lesson_names_is_in_its_source;
             correct:
-                the_correct_protocol_holds_in_every_setting;
+                the_correct_protocol_holds_in_every_setting,
+                the_guided_search_raises_no_alarm;
             curves:
                 points_lie_on_their_curves_at_the_ends_of_every_range;
             diagrams:

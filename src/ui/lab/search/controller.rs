@@ -236,6 +236,7 @@ impl Controller {
             variant: variant.map(|(index, _)| index),
             property: self.property.clone(),
             runs_max: effort.runs,
+            is_guided: true,
             disk_faults: self.disk_faults.to_vec(),
             budgets: self.budgets,
             states_max: effort.states,

@@ -1,7 +1,7 @@
 //! The search for a failure (a *hunt*) from a moment of a run. An `Attempt` is one continuation from that moment.
 //!
-//! First come random schedules of faults, which reach deep states; then, on request, every schedule within
-//! budgets, breadth first. The failing script is shrunk before it is returned.
+//! First come random schedules of faults, which reach deep states, each with a guided search if that is wanted; then, on
+//! request, every schedule within budgets, breadth first. The failing script is shrunk before it is returned.
 //!
 //! An *eventually* counts as broken only after all faults, including the reader's, have been repaired and, for a variant,
 //! only if the correct protocol satisfies it under the same acts. Violations from before the search are ignored, and the
@@ -19,6 +19,7 @@ use engine::checks::{Kind, Verdict};
 use engine::explore::{Act, Progress, Stopped};
 use engine::i18n::Text;
 use engine::internal::attempt::{Attempt, Broken};
+use engine::internal::guided::Guided;
 use engine::internal::shrink::Effort;
 use engine::sim::{DiskFault, Micros};
 use serde::{Deserialize, Serialize};
@@ -133,6 +134,7 @@ pub struct Hunter<'a> {
     has_properties: bool,
     /// Whether each random run is one of its own, whose number is its seed, instead of a continuation of `start`.
     uses_new_runs: bool,
+    is_guided: bool,
 }
 
 impl<'a> Hunter<'a> {
@@ -152,7 +154,13 @@ impl<'a> Hunter<'a> {
             has_properties |= is_selected && !is_broken;
             is_selected && !is_broken
         });
-        Self { start, settings, passed_over, has_properties, uses_new_runs: false }
+        Self { start, settings, passed_over, has_properties, uses_new_runs: false, is_guided: false }
+    }
+
+    /// Lets a guided search follow each random run, and a search for a shorter run follow a find. What the random runs
+    /// find is still found, so the hunt takes no more runs than without it.
+    pub fn guided(self) -> Self {
+        Self { is_guided: true, ..self }
     }
 
     /// The hunt for this variant of the lesson, in new runs with the settings that are known to break it. Its runs are
@@ -164,7 +172,8 @@ impl<'a> Hunter<'a> {
         let lesson = self.start.lesson;
         let params = Params::defaults(lesson.params).with_each(lesson.params, variant.params);
         let start = params.and_then(|params| Start::new(lesson, &params, 0, BOOTED));
-        Self { uses_new_runs: true, ..Self::new(start.expect("a variant has its lesson's settings"), self.settings) }
+        let start = start.expect("a variant has its lesson's settings");
+        Self { uses_new_runs: true, is_guided: self.is_guided, ..Self::new(start, self.settings) }
     }
 
     /// Where the random run with this number begins.
@@ -177,12 +186,12 @@ impl<'a> Hunter<'a> {
         Self::new(start.expect("they were checked"), self.settings).start
     }
 
-    /// Plays the random run with this number. Returns its start, its result, and the number of steps after the start.
-    fn attempt(&self, run: u32) -> (Start, Attempt, u32) {
+    /// Plays the random run with this number.
+    fn attempt(&self, run: u32) -> Tried {
         let start = self.start_of(run);
-        let attempt = start.attempt_plan(&start.plan(u64::from(run), &self.settings.disk_faults));
-        let steps = attempt.steps - start.moment.steps();
-        (start, attempt, steps)
+        let mut guided = self.is_guided.then(|| start.guided(run.into()));
+        let (attempt, steps) = start.search(run.into(), &self.settings.disk_faults, guided.as_mut());
+        Tried { start, attempt, steps, guided }
     }
 
     fn is_broken_already(&self) -> bool {
@@ -191,7 +200,7 @@ impl<'a> Hunter<'a> {
 
     /// Tries only the random run with this number, without shrinking, for a worker of a parallel search.
     pub fn scout(&self, run: u32) -> Scouted {
-        let (_, attempt, steps) = self.attempt(run);
+        let Tried { attempt, steps, .. } = self.attempt(run);
         let is_clear = attempt.broke.is_none() && !self.is_broken_already();
         Scouted { run, steps: is_clear.then_some(steps) }
     }
@@ -208,6 +217,15 @@ impl<'a> Hunter<'a> {
         };
         hunt.report()
     }
+}
+
+/// A random run of a hunt.
+struct Tried {
+    start: Start,
+    attempt: Attempt,
+    /// The steps after the start.
+    steps: u32,
+    guided: Option<Guided>,
 }
 
 struct FailureSearch<'a> {
@@ -247,21 +265,26 @@ impl FailureSearch<'_> {
                 self.stopped = HuntStop::Time;
                 return None;
             }
-            let (start, attempt, steps) = self.hunter.attempt(self.runs);
+            let tried = self.hunter.attempt(self.runs);
             self.runs += 1;
-            self.steps += u64::from(steps);
-            if let Some(broke) = attempt.broke.clone()
-                && let Some(find) = self.shrink_violation(&start, attempt, broke)
-            {
+            self.steps += u64::from(tried.steps);
+            if let Some(find) = self.shrink_violation(tried) {
                 return Some(find);
             }
         }
         None
     }
 
-    /// The violation with its shrunk script; `None` when it is an *eventually* and a fault still persists.
-    fn shrink_violation(&mut self, start: &Start, attempt: Attempt, broke: Broken) -> Option<HuntFind> {
-        let acts_found = count(attempt.acts.len());
+    /// The run's violation with its shrunk script; `None` without one, or when it is an *eventually* and a fault still
+    /// persists.
+    fn shrink_violation(&mut self, Tried { start, mut attempt, guided, .. }: Tried) -> Option<HuntFind> {
+        let (start, acts_found) = (&start, count(attempt.acts.len()));
+        if let Some(mut guided) = guided {
+            attempt = guided.shortest(attempt, self.hunter.settings.shrink_max, &mut |runs, acts| {
+                (self.on_progress)(HuntProgress::Shrinking(runs, count(acts)))
+            });
+        }
+        let broke = attempt.broke.clone()?;
         let continuation = self.shrunk(start.clone(), &attempt.acts, &broke, CONTINUATION);
         if continuation.is_none() && broke.kind == Kind::Eventually {
             return None;

@@ -56,7 +56,18 @@ pub fn fuzz_disks<L: Taught>(params: &Params, seed: u64, faults: &[DiskFault]) -
 }
 
 fn fuzz_from(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
-    outcome(start, start.attempt_plan(&start.plan(start.seed, faults)))
+    outcome(start, start.search(start.seed, faults, None).0)
+}
+
+/// Like [`fuzz_disks`]. If the plan violates nothing, a guided search follows: it goes on from saved worlds, and aims
+/// faults at events.
+pub fn fuzz_guided<L: Taught>(params: &Params, seed: u64, faults: &[DiskFault]) -> Result<FuzzOutcome, ParamError> {
+    Start::new(LessonSpec::of::<L>(), params, seed, NOT_BOOTED).map(|start| fuzz_guided_from(&start, faults))
+}
+
+fn fuzz_guided_from(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
+    let (attempt, steps) = start.search(start.seed, faults, Some(&mut start.guided(start.seed)));
+    FuzzOutcome { steps, ..outcome(start, attempt) }
 }
 
 pub(super) fn outcome(start: &Start, attempt: Attempt) -> FuzzOutcome {
@@ -107,8 +118,29 @@ pub fn minimise<L: Taught>(
 }
 
 fn minimise_from(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
-    let attempt = start.attempt_plan(&start.plan(start.seed, faults));
+    let (attempt, _) = start.search(start.seed, faults, None);
     minimised(start, attempt, runs_max)
+}
+
+/// Like [`minimise`], for the violation that [`fuzz_guided`] finds. It first searches on for a shorter run.
+pub fn minimise_guided<L: Taught>(
+    params: &Params,
+    seed: u64,
+    faults: &[DiskFault],
+    runs_max: u32,
+) -> Result<Option<Minimised>, ParamError> {
+    let start = Start::new(LessonSpec::of::<L>(), params, seed, NOT_BOOTED)?;
+    Ok(minimise_guided_from(start, faults, runs_max))
+}
+
+fn minimise_guided_from(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
+    let (mut guided, mut runs) = (start.guided(start.seed), 0);
+    let (attempt, _) = start.search(start.seed, faults, Some(&mut guided));
+    let shortest = guided.shortest(attempt, runs_max, &mut |runs_so_far, _| {
+        runs = runs_so_far;
+        true
+    });
+    minimised(start, shortest, runs_max).map(|small| Minimised { runs: runs + small.runs, ..small })
 }
 
 pub(super) fn minimised(start: Start, attempt: Attempt, runs_max: u32) -> Option<Minimised> {

@@ -11,13 +11,18 @@ use crate::session::lesson::traits::Taught;
 use crate::session::run::link_format::LinkFormat;
 use crate::session::world::world_view::{Condition, condition};
 use core::hash::{Hash, Hasher};
+use core::marker::PhantomData;
 use engine::checks::{Kind, Verdict, Watch};
 use engine::explore::fingerprint::Fingerprint;
 use engine::explore::random::Setting;
 use engine::explore::{Planned, Progress, Stopped};
 use engine::internal::attempt::{Attempt, Origin, Watched};
+use engine::internal::guided::{self, Branch, Particulars};
 use engine::sim::{Input, MessageId, Micros, NodeId, Payload, Random, Record, What, World, WorldConfig};
 use std::rc::Rc;
+
+/// The unit of [`crate::session::Claims::weight`].
+const WEIGHT_BYTES: usize = 200;
 
 /// What searches need to know of a lesson: see [`crate::session::Lesson`].
 pub(super) struct LessonSpec {
@@ -68,6 +73,8 @@ pub(super) trait Moment: Origin {
     fn requests(&self) -> Vec<(NodeId, Payload)>;
     fn lies(&self, id: NodeId) -> Vec<LieChoice>;
     fn rehearsal(&self) -> Box<dyn Rehearsal>;
+    /// The root of a guided search, in a run that has had so many requests.
+    fn root(&self, requests: usize) -> Box<dyn Branch>;
     /// The same moment with only the watches that are wanted.
     fn with(&self, is_wanted: &mut dyn FnMut(&'static str, Kind, &Verdict) -> bool) -> Rc<dyn Moment>;
     fn explore(
@@ -147,6 +154,10 @@ impl<L: Taught> Moment for Typed<L> {
         Box::new(TypedRehearsal::<L> { world: self.0.world.clone(), records: Vec::new() })
     }
 
+    fn root(&self, requests: usize) -> Box<dyn Branch> {
+        guided::root(&self.0, Rc::new(LessonParticulars::<L> { requests_before: requests, lesson: PhantomData }))
+    }
+
     fn with(&self, is_wanted: &mut dyn FnMut(&'static str, Kind, &Verdict) -> bool) -> Rc<dyn Moment> {
         let mut watched = self.0.clone();
         watched.watches.clear();
@@ -165,6 +176,21 @@ impl<L: Taught> Moment for Typed<L> {
         look: &mut dyn FnMut(&Progress) -> Option<Stopped>,
     ) -> ExploreOutcome {
         super::explore::from(self, start, ask, look)
+    }
+}
+
+struct LessonParticulars<L> {
+    requests_before: usize,
+    lesson: PhantomData<L>,
+}
+
+impl<L: Taught> Particulars<L::P> for LessonParticulars<L> {
+    fn requests(&self, world: &World<L::P>) -> Vec<(NodeId, Payload)> {
+        requests::<L>(world)
+    }
+
+    fn bytes(&self, world: &World<L::P>, requests: usize) -> usize {
+        L::weight(world) * WEIGHT_BYTES + (self.requests_before + requests) * L::REQUEST_BYTES
     }
 }
 

@@ -16,6 +16,7 @@ use engine::checks::Kind;
 use engine::explore::random::{Plan, Setting, plan};
 use engine::explore::{Act, Planned, disks};
 use engine::internal::attempt::{Attempt, FAULTS_PACES, QUIET_PACES, keep_asking, put_in_order};
+use engine::internal::guided::Guided;
 use engine::sim::{DiskFault, Input, Lie, MessageFault, Micros, NodeFault, NodeId, Power, Random, Writes};
 use std::rc::Rc;
 
@@ -91,7 +92,7 @@ impl Start {
     }
 
     /// The random plan of `seed`, from here on. Disks fail only in the given ways.
-    pub fn plan(&self, seed: u64, disk_faults: &[DiskFault]) -> Plan {
+    fn plan(&self, seed: u64, disk_faults: &[DiskFault]) -> Plan {
         let mut plan = self.usual_plan(seed, disk_faults);
         if (self.lesson.needs_late_messages)(&self.params) {
             self.add_late_messages(&mut plan, seed, NO_WIPES);
@@ -146,6 +147,25 @@ impl Start {
         plan.quiet_from += self.now;
         plan.until += self.now;
         plan
+    }
+
+    /// The guided search of a seed, from here on.
+    pub fn guided(&self, seed: u64) -> Guided {
+        let requests = self.script.iter().filter(|act| matches!(act.input, Input::Request(..))).count();
+        Guided::new(self.moment.clone(), self.moment.root(requests), self.now, &self.setting(), seed)
+    }
+
+    /// Plays the plan of a seed. If that violates nothing, the guided search follows, where there is one. Returns the
+    /// failing run, or else the plan's, and the steps of both after this moment.
+    pub fn search(&self, seed: u64, disk_faults: &[DiskFault], guided: Option<&mut Guided>) -> (Attempt, u32) {
+        let attempt = self.attempt_plan(&self.plan(seed, disk_faults));
+        let steps = attempt.steps - self.moment.steps();
+        match guided {
+            Some(guided) if attempt.broke.is_none() => {
+                (guided.search(steps).unwrap_or(attempt), steps + guided.steps() as u32)
+            }
+            _ => (attempt, steps),
+        }
     }
 
     /// The time after the last fault within which an *eventually* must be witnessed.
@@ -209,7 +229,7 @@ impl Start {
 
     /// Runs a plan. Recovery can take longer than the lesson's pace suggests, for example when many clients are
     /// queuing, so the correct protocol gets much more time before its *eventually* counts as violated.
-    pub(crate) fn attempt_plan(&self, plan: &Plan) -> Attempt {
+    fn attempt_plan(&self, plan: &Plan) -> Attempt {
         let attempt = self.moment.attempt(&plan.acts, plan.until, None);
         let is_overdue = (attempt.broke.as_ref()).is_some_and(|broke| broke.kind == Kind::Eventually);
         if !is_overdue || !self.is_correct() {
