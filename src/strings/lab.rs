@@ -246,6 +246,10 @@ tables! {
     search_no_link: "The run is too long for a link.", "这次运行太长，无法生成链接。";
     search_nothing: "Nothing was found in {0} runs under random faults ({1} steps), and in {2} states while trying every schedule.",
         "没有找到：已在随机故障下运行 {0} 次（共 {1} 步），并在穷举调度时检查了 {2} 个状态。";
+    search_nothing_claimed: "No property broke while its assumptions held, in {0} runs under random faults ({1} steps), and in {2} states while trying every schedule.",
+        "假设成立期间，没有性质被违反：已在随机故障下运行 {0} 次（共 {1} 步），并在穷举调度时检查了 {2} 个状态。";
+    search_in_fact: "But one run broke an assumption of “{0}”, and that promise was then in fact broken:",
+        "但有一次运行破坏了“{0}”的假设，这条保证也确实被打破了：";
     search_passed_over: "Already violated, so not searched for: {0}.", "此前已被违反、因此没有搜索的性质：{0}。";
     search_stopped: "Stopped. Nothing had been found. {0}", "已停止，到此为止没有找到。{0}";
     stopped_random: "{0} of {1} runs were tried, {2} steps in all.", "已运行 {0} / {1} 次，共 {2} 步。";

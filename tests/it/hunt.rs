@@ -205,3 +205,15 @@ fn scouts_find_what_one_thread_finds() {
     let is_late_find = |&(is_found, runs): &(bool, u32)| is_found && runs > 3;
     assert!(ends.iter().any(is_late_find), "{ends:?}");
 }
+
+#[test]
+fn a_hunt_that_finds_nothing_shows_a_promise_that_was_broken_where_it_was_not_claimed() {
+    let run = opened("transactions", &[("mode", 1)]);
+    let report = search_from(&run, &options(40));
+    assert_eq!(report.end, HuntEnd::Nothing);
+    let find = report.broken_in_fact.expect("three-phase commit is not atomic after a partition");
+    let shown = (entry("transactions").open_link)(&find.link.unwrap()).unwrap();
+    let view = shown.properties().into_iter().find(|it| it.id == find.property).unwrap();
+    assert!(matches!(&view.verdict, Verdict::Unclaimed(_, why) if why.en.contains("in fact broken")), "{view:?}");
+    assert_eq!(search_from(&opened("transactions", &[]), &options(8)).broken_in_fact, None);
+}

@@ -69,6 +69,7 @@ impl Origin for Rerunner {
             self.struck.replace(struck);
         }
         Attempt {
+            until,
             steps: outcome.steps,
             acts: outcome.script,
             broke: violated.map(|it| Broken {

@@ -44,6 +44,11 @@ pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
     let outcome = (entry.explore)(&params, &request, &mut |progress| tracker.on_progress(progress), &on_all_cores);
     let seconds = tracker.seconds();
     let outcome = outcome.map_err(|error| select::refused(&error))?;
+    // A second search, since watching for this would give the first more states.
+    let broken_in_fact = |id: &str| {
+        let request = ExploreAsk { property: Some(id.to_owned()), ..request.clone() };
+        (entry.explore_in_fact)(&params, &request, &mut |progress| tracker.on_progress(progress), &on_all_cores)
+    };
     let budgets = request.budgets;
     let head = json!({
         "lesson": entry.about.id,
@@ -59,11 +64,11 @@ pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
             "disks": budgets.disks,
         },
     });
-    let result = |(id, kind, find): (&'static str, Kind, Option<ExploreFind>)| PropertyResult {
-        id,
-        kind,
-        find: find.map(|find| to_finding(entry, &find)),
-        is_unclaimed: outcome.unclaimed.contains(&id),
+    let result = |(id, kind, find): (&'static str, Kind, Option<ExploreFind>)| {
+        let is_unclaimed = outcome.unclaimed.contains(&id);
+        let in_fact = if is_unclaimed && find.is_none() { broken_in_fact(id) } else { None };
+        let [find, broken_in_fact] = [find, in_fact].map(|find| find.map(|find| to_finding(entry, &find)));
+        PropertyResult { id, kind, find, is_unclaimed, broken_in_fact }
     };
     Ok(Report {
         head,

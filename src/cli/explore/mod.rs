@@ -37,6 +37,8 @@ struct PropertyResult {
     find: Option<Finding>,
     /// Whether some path broke an assumption of the property, which promises nothing on that path.
     is_unclaimed: bool,
+    /// The shortest of those paths on which it is in fact broken.
+    broken_in_fact: Option<Finding>,
 }
 
 /// The shortest path to a violation or witness of a property.
@@ -198,10 +200,10 @@ impl PropertyResult {
             "verdict": self.verdict(is_exhaustive).0,
         });
         if let Some(find) = &self.find {
-            value["actions"] = find.actions.into();
-            value["path"] = find.lines.clone().into();
-            value["link"] = find.link.clone().into();
-            merge(&mut value, &find.details);
+            merge(&mut value, &find.json());
+        }
+        if let Some(find) = &self.broken_in_fact {
+            value["broken_in_fact"] = find.json();
         }
         value
     }
@@ -217,20 +219,37 @@ impl PropertyResult {
                     "  在一些路径上不作保证，因为那里的假设不再成立"
                 );
             }
-            return Ok(output.line(&line)?);
+            output.line(&line)?;
+            return match &self.broken_in_fact {
+                Some(find) => find.print(say!("  in fact broken", "  确实被打破"), self.kind, output),
+                None => Ok(()),
+            };
         };
-        let actions = find.actions;
-        line += &say!("  {actions} actions", "  {actions} 个动作");
-        if let Some(words) = &find.words {
+        find.print(line, self.kind, output)
+    }
+}
+
+impl Finding {
+    fn json(&self) -> Value {
+        let mut value = json!({ "actions": self.actions, "path": self.lines, "link": self.link });
+        merge(&mut value, &self.details);
+        value
+    }
+
+    /// Completes the line that begins with `head`. The path follows for a property of the kind *always*.
+    fn print(&self, head: String, kind: Kind, output: &mut Output) -> Result<(), Failure> {
+        let actions = self.actions;
+        let mut line = head + &say!("  {actions} actions", "  {actions} 个动作");
+        if let Some(words) = &self.words {
             line += &format!("  {words}");
         }
         output.line(&line)?;
-        if self.kind == Kind::Always {
-            for line in &find.lines {
+        if kind == Kind::Always {
+            for line in &self.lines {
                 output.line(&format!("    {line}"))?;
             }
         }
-        if let Some(link) = &find.link {
+        if let Some(link) = &self.link {
             output.line(link)?;
         }
         Ok(())

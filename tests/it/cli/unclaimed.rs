@@ -39,3 +39,31 @@ fn a_search_of_every_schedule_says_that_some_paths_have_no_claim() {
     assert_eq!(verdict(&explore("mode=3pc"), "atomic"), "unclaimed");
     assert_eq!(verdict(&explore("mode=2pc"), "atomic"), "holding");
 }
+
+/// What `netsplit run` says of a property at the end of a link.
+fn line_of_run(lesson: &str, found: &serde_json::Value, property: &str) -> String {
+    let output = netsplit(&["run", lesson, "--link", super::link_of(found)]);
+    text(&output.stdout).lines().find(|line| line.contains(&format!(" {property} "))).unwrap().to_owned()
+}
+
+#[test]
+fn each_search_gives_a_run_in_which_the_unclaimed_promise_is_in_fact_broken() {
+    let search = |line: &str| json(&Vec::from_iter(line.split(' ')));
+    let (explored, status) = search("explore foundations --param mode=timeout");
+    let agreement = explored["properties"].as_array().unwrap().iter().find(|it| it["id"] == "agreement").unwrap();
+    assert_eq!((agreement["verdict"].as_str(), status), (Some("unclaimed"), Some(0)));
+    let mut runs = vec![agreement["broken_in_fact"].clone()];
+    for options in ["", " --minimise", " --guided", " --late-messages"] {
+        let (fuzzed, status) = search(&format!("fuzz foundations --param mode=timeout --seeds 0..200{options}"));
+        assert_eq!(status, Some(0));
+        runs.push(fuzzed["lessons"][0]["broken_in_fact"][0].clone());
+    }
+    for run in &runs {
+        let line = line_of_run("foundations", run, "agreement");
+        assert!(line.starts_with("unclaimed") && line.contains("in fact broken"), "{line}");
+    }
+    let printed = netsplit(&["fuzz", "foundations", "--param", "mode=timeout", "--seeds", "0..200"]).stdout;
+    assert!(text(&printed).contains("\n  in fact broken  seed "), "{}", text(&printed));
+    let (safe, _) = search("fuzz transactions --param mode=2pc --seeds 0..10");
+    assert_eq!(safe["lessons"][0]["broken_in_fact"], serde_json::json!([]));
+}

@@ -208,8 +208,8 @@ impl<P: Protocol> Watch<P> {
     }
 
     /// Adds a second monitor to an *always* whose own monitor ignores violations due to a broken assumption. `broken`
-    /// hits at any violation, whatever the cause, so that the verdict's description can mention it. Searches and tasks
-    /// ignore it.
+    /// hits at any violation, whatever the cause, so that a verdict or a search can mention it. It fails no search, and
+    /// solves no task.
     pub fn regardless(self, broken: impl Monitor<P>) -> Self {
         Self { regardless: Some(Box::new(broken)), ..self }
     }
@@ -257,6 +257,22 @@ impl<P: Protocol> Watch<P> {
             (Some((mark, text)), ..) => InFact::Broken(*mark, text),
             (None, None, Verdict::Unclaimed(..)) => InFact::Unknown,
             _ => InFact::NoViolation,
+        }
+    }
+
+    /// For an *always* that can be unclaimed: a property that is violated once this one is unclaimed and in fact broken.
+    /// `None` if its monitors cannot tell that, or if that has happened already.
+    pub fn broken_in_fact(&self) -> Option<Self> {
+        if self.regardless.is_none() || self.breach.is_none() || self.unclaimed_failure().is_some() {
+            return None;
+        }
+        Some(Self::always(self.id, self.name.clone(), self.claim.clone(), BrokenInFact(self.clone())))
+    }
+
+    fn unclaimed_failure(&self) -> Option<&Text> {
+        match (&self.verdict, self.in_fact()) {
+            (Verdict::Unclaimed(..), InFact::Broken(_, how)) => Some(how),
+            _ => None,
         }
     }
 
@@ -440,6 +456,27 @@ impl<P: Protocol> Clone for Watch<P> {
             first_hit: self.first_hit.clone(),
             ..*self
         }
+    }
+}
+
+/// See [`Watch::broken_in_fact`].
+#[derive(Clone)]
+struct BrokenInFact<P: Protocol>(Watch<P>);
+
+impl<P: Protocol> Hash for BrokenInFact<P> {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        let watch = &self.0;
+        (core::mem::discriminant(&watch.verdict), watch.first_hit.is_some()).hash(hasher);
+        for monitor in [&watch.regardless, &watch.breach].into_iter().flatten() {
+            monitor.hash_memory(hasher);
+        }
+    }
+}
+
+impl<P: Protocol> Monitor<P> for BrokenInFact<P> {
+    fn observe(&mut self, world: &World<P>, records: &[Record<P>]) -> Signal {
+        self.0.observe(world, records);
+        self.0.unclaimed_failure().cloned().map_or(Signal::Quiet, Signal::Hit)
     }
 }
 

@@ -18,6 +18,8 @@ pub const QUIET_PACES: u64 = 24;
 pub struct Attempt {
     /// How many steps the world has taken at its end.
     pub steps: u32,
+    /// The time up to which it was to run.
+    pub until: Micros,
     /// The acts that took place, with roles resolved to nodes; refused acts are left out.
     pub acts: Vec<Act>,
     /// The first violated property.
@@ -149,7 +151,7 @@ fn into_attempt(outcome: Outcome, pending: Option<&'static str>, limits: Limits,
             why: text!("It had not happened {quiet} after the last fault.", "最后一次故障过去 {quiet} 后仍未实现。"),
         }),
     };
-    Attempt { steps, acts, broke, is_calm, unclaimed: Vec::new() }
+    Attempt { steps, until: limits.until, acts, broke, is_calm, unclaimed: Vec::new() }
 }
 
 /// Adds one request per pace, round robin, until the plan ends. An idle protocol could not show that it makes progress.

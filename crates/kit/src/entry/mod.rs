@@ -20,7 +20,8 @@ use crate::session::{
 };
 #[cfg(not(target_arch = "wasm32"))]
 use crate::session::{
-    FuzzOutcome, Minimised, StoredRun, Task, explore_on, fuzz, fuzz_disks, fuzz_guided, minimise, minimise_guided,
+    ExploreFind, FuzzOutcome, Minimised, StoredRun, Task, broken_in_fact, explore_in_fact, explore_on, fuzz,
+    fuzz_disks, fuzz_guided, minimise, minimise_guided,
 };
 use core::ops::Deref;
 #[cfg(not(target_arch = "wasm32"))]
@@ -105,6 +106,12 @@ pub struct Entry {
     /// Explores its reachable states: see [`crate::session::explore`].
     #[cfg(not(target_arch = "wasm32"))]
     pub explore: fn(&Params, &ExploreAsk, Look, FanOut) -> Result<ExploreOutcome, ParamError>,
+    /// Looks for a state in which an unclaimed property is broken: see [`crate::session::explore_in_fact`].
+    #[cfg(not(target_arch = "wasm32"))]
+    pub explore_in_fact: fn(&Params, &ExploreAsk, Look, FanOut) -> Option<ExploreFind>,
+    /// Whether a random run broke a property that it did not claim: see [`crate::session::broken_in_fact`].
+    #[cfg(not(target_arch = "wasm32"))]
+    pub broken_in_fact: fn(&Params, &FuzzOutcome, &str, u32) -> Option<Minimised>,
     /// The scripts of its tasks, for teachers and tests.
     #[cfg(not(target_arch = "wasm32"))]
     pub task_scripts: fn() -> Vec<TaskScripts>,
@@ -269,6 +276,10 @@ impl Entry {
             safe_options: L::SAFE_OPTIONS,
             #[cfg(not(target_arch = "wasm32"))]
             minimise: minimise::<L>,
+            #[cfg(not(target_arch = "wasm32"))]
+            explore_in_fact: explore_in_fact::<L>,
+            #[cfg(not(target_arch = "wasm32"))]
+            broken_in_fact: broken_in_fact::<L>,
             #[cfg(not(target_arch = "wasm32"))]
             fuzz_guided: fuzz_guided::<L>,
             #[cfg(not(target_arch = "wasm32"))]

@@ -91,11 +91,11 @@ pub use run::link::{
 pub use run::link_format::LinkFormat;
 pub use run::session::{BRANCHES_MAX, Session};
 pub use run::typed::Supplied;
-pub use search::explore::explore_on;
 pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link};
+pub use search::explore::{explore_in_fact, explore_on};
 pub use search::failure_search::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};
 pub use search::fuzz::{
-    FuzzOutcome, FuzzViolation, Minimised, fuzz, fuzz_disks, fuzz_guided, minimise, minimise_guided,
+    FuzzOutcome, FuzzViolation, Minimised, broken_in_fact, fuzz, fuzz_disks, fuzz_guided, minimise, minimise_guided,
 };
 pub use search::lasting::LastingSearch;
 #[cfg(not(target_arch = "wasm32"))]

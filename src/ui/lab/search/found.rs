@@ -80,15 +80,24 @@ impl View<'_> {
             HuntStop::Memory => strings.end_memory,
             HuntStop::Time => strings.end_time,
         };
+        let nothing =
+            if report.broken_in_fact.is_some() { strings.search_nothing_claimed } else { strings.search_nothing };
         let names: Vec<&str> = report.passed_over.iter().map(|id| self.name(id)).collect();
         html! {
             <div data-role="search-result" data-found="false">
-                { status_line(Sign::Pending, "", &fill_numbers(strings.search_nothing, &tried)) }
+                { status_line(Sign::Pending, "", &fill_numbers(nothing, &tried)) }
                 <p>{ why }</p>
                 if !names.is_empty() {
                     <p data-role="passed-over">
                         { fill(strings.search_passed_over, &[&names.join(strings.comma)]) }
                     </p>
+                }
+                if let Some(find) = &report.broken_in_fact {
+                    <div data-role="broken-in-fact">
+                        <p>{ fill(strings.search_in_fact, &[self.name(&find.property)]) }</p>
+                        <p>{ find.why.get(self.lang) }</p>
+                        { self.run_buttons(find.link.as_ref(), None) }
+                    </div>
                 }
                 <p class="quiet">{ strings.search_no_proof }</p>
             </div>

@@ -89,14 +89,37 @@ pub fn explore_on<L: Taught>(
     fan: FanOut<'_>,
 ) -> Result<ExploreOutcome, ParamError> {
     let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, BOOTED)?;
-    let (params, servers) = (&start.params, fallible_nodes(&start));
+    let params = &start.params;
+    Ok(on_threads(&start, &|| Typed::<L>::begin(params, settings.seed, BOOTED), settings, on_progress, fan))
+}
+
+/// Like [`explore_on`], for the nearest state in which the property of `settings` is not claimed, and in fact broken.
+pub fn explore_in_fact<L: Taught>(
+    params: &Params,
+    settings: &ExploreAsk,
+    on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    fan: FanOut<'_>,
+) -> Option<ExploreFind> {
+    let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, BOOTED).ok()?;
+    let (params, only) = (&start.params, settings.property.as_deref());
+    let begin = || Typed::<L>::begin(params, settings.seed, BOOTED).broken_in_fact(only);
+    begin()?;
+    let outcome = on_threads(&start, &|| begin().expect("it begins alike each time"), settings, on_progress, fan);
+    outcome.properties.into_iter().find_map(|(_, _, find)| find)
+}
+
+/// Threads cannot share monitors, so each part of the search calls `moment` for its own.
+fn on_threads<L: Taught>(
+    start: &Start,
+    moment: &(dyn Fn() -> Typed<L> + Sync),
+    settings: &ExploreAsk,
+    on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
+    fan: FanOut<'_>,
+) -> ExploreOutcome {
+    let servers = fallible_nodes(start);
     // All threads mark here the properties whose assumptions were broken in some state.
     let unclaimed = Arc::default();
-    // Threads cannot share a start's monitors, so each part builds its own start.
-    let begin = || {
-        worlds(&Typed::<L>::begin(params, settings.seed, BOOTED), servers.clone(), settings)
-            .marking(Arc::clone(&unclaimed))
-    };
+    let begin = || worlds(&moment(), servers.clone(), settings).marking(Arc::clone(&unclaimed));
     let worlds = begin();
     let mut search = Search::new(&worlds, settings.bounds);
     let expand = |known: &Known<'_>, states: Range<u32>| -> Expanded {
@@ -105,7 +128,7 @@ pub fn explore_on<L: Taught>(
         states.map(|state| walker.expand(known, state)).collect()
     };
     let stopped = search.run_on(fan, &expand, on_progress);
-    Ok(outcome(&start, &worlds, &search, stopped))
+    outcome(start, &worlds, &search, stopped)
 }
 
 /// Explores the states that are reachable from `moment`, on one thread.

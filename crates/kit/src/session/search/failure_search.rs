@@ -24,6 +24,9 @@ use engine::internal::shrink::Effort;
 use engine::sim::{DiskFault, Micros};
 use serde::{Deserialize, Serialize};
 
+/// So many random runs are played again for a property that is broken where it is not claimed.
+const UNCLAIMED_RUNS_MAX: u32 = 40;
+
 /// The request for a failure search (a hunt): the property to look for, and the bounds.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct HuntAsk {
@@ -91,6 +94,8 @@ pub struct HuntReport {
     pub passed_over: Vec<String>,
     /// The violation, if one was found.
     pub end: HuntEnd,
+    /// Where none was: a run in which a property is not claimed, and in fact broken.
+    pub broken_in_fact: Option<HuntFind>,
 }
 
 /// What a failure search found: a violation, with the shrunk script that leads to it.
@@ -112,6 +117,20 @@ pub struct HuntFind {
     /// The smallest run from the very beginning, where there is one with fewer acts or nodes: how
     /// many acts it has, how many nodes that are servers, and its link.
     pub smallest: Option<(u32, u32, String)>,
+}
+
+impl HuntFind {
+    fn new(start: &Start, attempt: &Attempt, broke: Broken, acts_found: u32) -> Self {
+        Self {
+            property: broke.property.to_owned(),
+            why: broke.why,
+            acts_found,
+            acts: count(attempt.acts.len()),
+            after: broke.at - start.now,
+            link: start.shared(&attempt.acts, attempt.steps, broke.at).encode().ok(),
+            smallest: None,
+        }
+    }
 }
 
 /// The failure search: looks for a violation from the moment at which a run was shared. `on_progress` receives the
@@ -249,6 +268,7 @@ impl FailureSearch<'_> {
             found.map_or(HuntEnd::Nothing, |find| HuntEnd::Found(Box::new(find)))
         };
         HuntReport {
+            broken_in_fact: if end == HuntEnd::Nothing { self.search_unclaimed() } else { None },
             runs: self.runs,
             steps: self.steps,
             states: self.states,
@@ -300,15 +320,7 @@ impl FailureSearch<'_> {
         // The shrunk whole run is offered only if it has fewer acts, or as many acts and fewer servers.
         let smallest =
             whole.filter(|(act_count, server_count, _)| (*act_count, *server_count) < (before + acts, servers));
-        Some(HuntFind {
-            property: broke.property.to_owned(),
-            why: broke.why.clone(),
-            acts_found,
-            acts,
-            after: broke.at - start.now,
-            link: (start.shared(&attempt.acts, attempt.steps, broke.at).encode()).ok(),
-            smallest,
-        })
+        Some(HuntFind { smallest, ..HuntFind::new(start, &attempt, broke, acts_found) })
     }
 
     /// Shrinks the whole run, including the acts before the search. Returns the numbers of acts and servers, and the
@@ -329,6 +341,23 @@ impl FailureSearch<'_> {
             on_progress(HuntProgress::Shrinking(runs, count(acts)))
         });
         shrink(start, acts, broke, is_whole, &mut effort)
+    }
+
+    /// Plays the first random runs again, for a property that one of them did not claim, and in fact broke.
+    fn search_unclaimed(&mut self) -> Option<HuntFind> {
+        for run in 0..self.runs.min(UNCLAIMED_RUNS_MAX) {
+            let start = self.hunter.start_of(run);
+            let start = Start { moment: start.moment.in_fact(None)?, ..start };
+            let (attempt, _) = start.search(run.into(), &self.hunter.settings.disk_faults, None);
+            let Some(broke) = attempt.broke.clone() else { continue };
+            let acts_found = count(attempt.acts.len());
+            let (attempt, broke) = match self.shrunk(start.clone(), &attempt.acts, &broke, CONTINUATION) {
+                Some(small) => (small.attempt, small.broke),
+                None => (attempt, broke),
+            };
+            return Some(HuntFind::new(&start, &attempt, broke, acts_found));
+        }
+        None
     }
 
     /// Runs the exhaustive search.

@@ -1,12 +1,12 @@
 //! One run of a lesson under a random plan of faults.
 
 use super::moment::LessonSpec;
-use super::shrink::{Shrunk, WHOLE_RUN, shrink};
+use super::shrink::{CONTINUATION, Shrunk, WHOLE_RUN, shrink};
 use super::start::{NOT_BOOTED, Start};
 use crate::session::api::limits::LinkError;
 use crate::session::lesson::params::{ParamError, Params};
 use crate::session::lesson::traits::Taught;
-use engine::explore::Act;
+use engine::explore::{Act, Planned};
 use engine::i18n::Text;
 use engine::internal::attempt::{Attempt, Broken};
 use engine::internal::shrink::Effort;
@@ -21,6 +21,8 @@ pub struct FuzzOutcome {
     pub steps: u32,
     /// Its faults and requests.
     pub acts: Vec<Act>,
+    /// The time up to which it was to run.
+    pub until: Micros,
     /// The first property that was violated, at which the run stopped.
     pub violation: Option<FuzzViolation>,
     /// The properties that were not claimed at its end, because its faults broke their assumptions.
@@ -77,6 +79,7 @@ pub(super) fn outcome(start: &Start, attempt: Attempt) -> FuzzOutcome {
         steps: attempt.steps,
         violation: broke.map(|broke| violation(start, &attempt, broke)),
         acts: attempt.acts,
+        until: attempt.until,
         unclaimed: attempt.unclaimed,
     }
 }
@@ -152,4 +155,28 @@ pub(super) fn minimised(start: Start, attempt: Attempt, runs_max: u32) -> Option
         seed: start.seed,
         runs: effort.runs,
     })
+}
+
+/// Plays a run again, to see whether a property that it did not claim was in fact broken. If so, returns the run up to
+/// there, shrunk within `runs_max` runs.
+pub fn broken_in_fact<L: Taught>(
+    params: &Params,
+    run: &FuzzOutcome,
+    property: &str,
+    runs_max: u32,
+) -> Option<Minimised> {
+    broken_in_fact_from(Start::new(LessonSpec::of::<L>(), params, run.seed, NOT_BOOTED).ok()?, run, property, runs_max)
+}
+
+fn broken_in_fact_from(start: Start, run: &FuzzOutcome, property: &str, runs_max: u32) -> Option<Minimised> {
+    let start = Start { moment: start.moment.in_fact(Some(property))?, ..start };
+    let acts = Vec::from_iter(run.acts.iter().map(|act| Planned::once(act.at, act.input.clone())));
+    let attempt = start.moment.attempt(&acts, run.until, None);
+    let broke = attempt.broke.clone()?;
+    let mut effort = Effort::new(runs_max, |_, _| true);
+    let violation = match shrink(start.clone(), &attempt.acts, &broke, CONTINUATION, &mut effort) {
+        Some(small) => violation(&start, &small.attempt, small.broke),
+        None => violation(&start, &attempt, broke),
+    };
+    Some(Minimised { violation, params: start.params, seed: start.seed, runs: effort.runs })
 }

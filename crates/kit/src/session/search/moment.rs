@@ -77,6 +77,8 @@ pub(super) trait Moment: Origin {
     fn root(&self, requests: usize) -> Box<dyn Branch>;
     /// The same moment with only the watches that are wanted.
     fn with(&self, is_wanted: &mut dyn FnMut(&'static str, Kind, &Verdict) -> bool) -> Rc<dyn Moment>;
+    /// See [`Typed::broken_in_fact`].
+    fn in_fact(&self, only: Option<&str>) -> Option<Rc<dyn Moment>>;
     fn explore(
         &self,
         start: &Start,
@@ -99,6 +101,17 @@ impl<L: Taught> Typed<L> {
             moment.0.settle();
         }
         moment
+    }
+
+    /// The same moment, in which a property counts as violated when it is not claimed and in fact broken. `None` if
+    /// that cannot be seen of any property, or of the `only` one.
+    pub fn broken_in_fact(&self, only: Option<&str>) -> Option<Self> {
+        let mut watched = self.0.clone();
+        watched.watches.clear();
+        for watch in self.0.watches.iter().filter(|watch| only.is_none_or(|id| id == watch.id)) {
+            watched.watches.extend(watch.broken_in_fact());
+        }
+        (!watched.watches.is_empty()).then_some(Self(watched))
     }
 }
 
@@ -167,6 +180,10 @@ impl<L: Taught> Moment for Typed<L> {
             }
         }
         Rc::new(Self(watched))
+    }
+
+    fn in_fact(&self, only: Option<&str>) -> Option<Rc<dyn Moment>> {
+        Some(Rc::new(self.broken_in_fact(only)?))
     }
 
     fn explore(
