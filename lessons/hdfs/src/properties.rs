@@ -84,10 +84,10 @@ impl Claims for This {
                 "never-delete-last",
                 text("The last replica stays", "不删最后的副本"),
                 text(
-                    "No order deletes the last valid replica of an existing file.",
-                    "任何命令都不会删除现存文件的最后一个有效副本。",
+                    "No order deletes the last valid replica of an existing file, or leaves it only on stale nodes that are down.",
+                    "任何命令都不会删除现存文件的最后一个有效副本，也不会只在失联且已宕机的节点上留下副本。",
                 ),
-                hits_on(own_last_deleted),
+                hits_on(|world, records| own_last_deleted(world, records).or_else(|| left_on_silent(world, records))),
             )
             .with_goal(released::last_replica())
             .unless(journal_loss()),
@@ -354,6 +354,24 @@ fn last_deleted_among(world: &Cluster, records: &Records, may_hold: fn(&File, No
                 )
             },
         )
+    })
+}
+
+/// Reports an order to delete the only replica on a running node, if the name node knows that the others are silent.
+fn left_on_silent(world: &Cluster, records: &Records) -> Option<Text> {
+    find_in_notes(records, |_, note| {
+        let Note::Excess(block, id) = *note else {
+            return None;
+        };
+        let (kept, name) = (counted(world, block), letter(block));
+        let stale_and_down = name_node(world)?.stale.0 & down_nodes(world).0;
+        let is_last_running = kept.0 & !stale_and_down == 0 && available(world, block).has(id);
+        (file(world, block)?.wanted > 0 && is_last_running).then(|| {
+            text!(
+                "D{id} is told to delete file {name}, although all other holders are stale and down.",
+                "其他持有者都已失联并宕机，D{id} 却被命令删除文件 {name}。"
+            )
+        })
     })
 }
 

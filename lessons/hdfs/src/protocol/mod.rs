@@ -12,7 +12,8 @@
 //! member has at least the acknowledged length. Each recovery raises the generation stamp, so a replica that was left
 //! behind never counts. The name node counts a replica only if no order can still delete it: orders of an old
 //! registration are void, and open orders of the current one are known. It orders a deletion only while it counts
-//! another replica. So one replica always remains.
+//! another replica. So one replica always remains. That of a node which had crashed before the excess arose is not
+//! enough: a deletion waits for new heartbeats.
 //!
 //! **What is left out.** There is no standby name node, and a pipeline gets no replacement for a failed node. Data is
 //! damaged only in transit, so no scanner checks the disks. The decommissioned nodes are fixed for a run. Messages are
@@ -133,6 +134,7 @@ pub struct Hdfs {
     /// The deviations from the correct protocol.
     pub variants: Variants<Variant>,
     /// In edition 1, placement counts racks without a living node too, and ignores the rack of a copy's source.
+    /// Before edition 3, a deletion may leave only the replica of a silent node.
     pub edition: Edition,
 }
 

@@ -89,6 +89,9 @@ impl Hdfs {
                 return Some(Message::Located(op, block, file.stamp, holders));
             }
             Call::Begin(Request::SetRep(_, wanted @ 0..=REPLICATION_MAX)) if is_readable(file) => {
+                if wanted < file.wanted {
+                    known.excess_since = None;
+                }
                 file.wanted = wanted;
                 Reply::Done
             }

@@ -5,8 +5,10 @@
 //! factor, or zero once it is deleted. `staying` leaves out the nodes that are being decommissioned.
 
 use super::{Block, Disk, HEARTBEAT_S, Hdfs, NameNode, Nodes, Note, Order, Timer, Variant};
-use engine::sim::{Cx, NodeId};
+use engine::sim::{Cx, Micros, NodeId};
 
+/// The silence after which no deletion relies on a node's replica.
+const OVERDUE_S: u64 = 4 * HEARTBEAT_S;
 /// The silence after which a node is stale.
 const STALE_S: u64 = 30;
 /// How long safe mode continues after enough blocks were reported.
@@ -158,7 +160,7 @@ impl Hdfs {
         let Some(&Block { live, .. }) = name.blocks.get(usize::from(block)) else {
             return;
         };
-        let usable = Nodes(live.0 & self.usable(name).0);
+        let usable = Nodes(live.0 & self.usable(name).0 & !self.overdue(name, live, cx.monotonic()).0);
         let awaits_report = live.0 & !name.reported.0 != 0;
         if !name.safe_mode && !awaits_report && usable.has(holder) && usable.size() > 1 {
             name.invalidate(block, holder);
@@ -166,7 +168,28 @@ impl Hdfs {
         }
     }
 
-    /// Deletes outdated replicas, and one excess replica from the fullest node that is not alone in its rack.
+    /// The holders whose heartbeats are overdue.
+    fn overdue(&self, name: &NameNode, holders: Nodes, now: Micros) -> Nodes {
+        if self.edition.is_before(3) {
+            return Nodes(0);
+        }
+        holders.only(&|id| now - name.entries[id.index()].heard > self.seconds(OVERDUE_S))
+    }
+
+    /// A holder may have crashed before the excess arose. So a deletion waits until each holder has been heard since
+    /// then, or is overdue. At least one must have been heard.
+    fn awaits_heartbeats(&self, name: &mut NameNode, block: u16, holders: Nodes, now: Micros) -> bool {
+        if self.edition.is_before(3) {
+            return false;
+        }
+        let since = *name.blocks[usize::from(block)].excess_since.get_or_insert(now);
+        let overdue = self.overdue(name, holders, now);
+        let awaited = holders.only(&|id| !overdue.has(id) && name.entries[id.index()].heard <= since);
+        awaited.size() > 0 || overdue == holders
+    }
+
+    /// Deletes outdated replicas, and one excess replica from a node that is not alone in its rack. As in Hadoop's code,
+    /// that is an overdue node if there is one, and otherwise the fullest.
     fn trim(&self, name: &mut NameNode, block: u16, wanted: u16, cx: &mut Cx<Self>) {
         let Block { live, corrupt, .. } = name.blocks[usize::from(block)];
         // A holder that has registered again may have lost its replica, so nothing is deleted until it reports.
@@ -180,11 +203,19 @@ impl Hdfs {
         }
         let live = if wanted > 0 { self.staying(live) } else { live };
         if live.size() <= wanted {
+            name.blocks[usize::from(block)].excess_since = None;
+            return;
+        }
+        if wanted > 0 && self.awaits_heartbeats(name, block, live, cx.monotonic()) {
             return;
         }
         let mut spare = live.only(&|id| self.shares_rack(id, live));
         if spare.size() == 0 || self.has(Variant::TrimsAnyRack) {
             spare = live;
+        }
+        let overdue = self.overdue(name, spare, cx.monotonic());
+        if overdue.size() > 0 {
+            spare = overdue;
         }
         let blocks_on = |id| name.blocks.iter().filter(|known| known.live.has(id)).count();
         let most = spare.fold(0, |most, id| blocks_on(id).max(most));

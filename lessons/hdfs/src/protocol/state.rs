@@ -143,6 +143,8 @@ pub struct Block {
     pub pending: Nodes,
     /// The start of the lease of an open file, or the time of the last order to copy.
     pub since: Micros,
+    /// When the name node noticed that there are more replicas than the present replication factor.
+    pub excess_since: Option<Micros>,
 }
 
 /// The name node's knowledge of a data node.
