@@ -1,12 +1,12 @@
 //! `netsplit explore LESSON`: runs the lesson's real protocol under every schedule, within budgets of faults.
 
-use super::{Failure, Finding, PropertyResult, Report, Tracker, bounds, on_all_cores};
+use super::{Failure, Finding, InFact, PropertyResult, Report, Tracker, bounds, on_all_cores};
 use crate::checks::Kind;
 use crate::cli::args::ExploreArgs;
 use crate::cli::run::page_link;
 use crate::cli::words::{lang, say};
 use crate::cli::{json, select};
-use crate::explore::Budgets;
+use crate::explore::{Budgets, Progress, Stopped};
 use crate::lessons::Entry;
 use crate::session::words::print_span;
 use crate::session::{ExploreAsk, ExploreFind, Params};
@@ -42,13 +42,14 @@ pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
     };
     let tracker = Tracker::start(args);
     let outcome = (entry.explore)(&params, &request, &mut |progress| tracker.on_progress(progress), &on_all_cores);
-    let seconds = tracker.seconds();
     let outcome = outcome.map_err(|error| select::refused(&error))?;
-    // A second search, since watching for this would give the first more states.
-    let broken_in_fact = |id: &str| {
-        let request = ExploreAsk { property: Some(id.to_owned()), ..request.clone() };
-        (entry.explore_in_fact)(&params, &request, &mut |progress| tracker.on_progress(progress), &on_all_cores)
+    let result = |(id, kind, find): (&'static str, Kind, Option<ExploreFind>)| {
+        let is_unclaimed = outcome.unclaimed.contains(&id);
+        let in_fact = (is_unclaimed && find.is_none()).then(|| in_fact(entry, &params, &request, id, &tracker));
+        PropertyResult { id, kind, find: find.map(|find| to_finding(entry, &find)), is_unclaimed, in_fact }
     };
+    let properties = outcome.properties.into_iter().map(result).collect();
+    let seconds = tracker.seconds();
     let budgets = request.budgets;
     let head = json!({
         "lesson": entry.about.id,
@@ -64,19 +65,22 @@ pub(super) fn search(args: &ExploreArgs) -> Result<Report, Failure> {
             "disks": budgets.disks,
         },
     });
-    let result = |(id, kind, find): (&'static str, Kind, Option<ExploreFind>)| {
-        let is_unclaimed = outcome.unclaimed.contains(&id);
-        let in_fact = if is_unclaimed && find.is_none() { broken_in_fact(id) } else { None };
-        let [find, broken_in_fact] = [find, in_fact].map(|find| find.map(|find| to_finding(entry, &find)));
-        PropertyResult { id, kind, find, is_unclaimed, broken_in_fact }
+    Ok(Report { head, stopped: outcome.stopped, progress: outcome.progress, seconds, properties })
+}
+
+/// Whether an unclaimed property is in fact broken. It takes a second search, since watching for that would give the
+/// first more states.
+fn in_fact(entry: &Entry, params: &Params, request: &ExploreAsk, id: &str, tracker: &Tracker) -> InFact {
+    let request = ExploreAsk { property: Some(id.to_owned()), ..request.clone() };
+    let look = &mut |progress: &Progress| tracker.on_progress(progress);
+    let Some(outcome) = (entry.explore_in_fact)(params, &request, look, &on_all_cores) else {
+        return InFact::Unknown;
     };
-    Ok(Report {
-        head,
-        stopped: outcome.stopped,
-        progress: outcome.progress,
-        seconds,
-        properties: outcome.properties.into_iter().map(result).collect(),
-    })
+    match outcome.properties.into_iter().find_map(|(_, _, find)| find) {
+        Some(find) => InFact::Broken(to_finding(entry, &find)),
+        None if outcome.stopped == Stopped::Complete => InFact::Kept,
+        None => InFact::Unknown,
+    }
 }
 
 /// Validates `--property`, if it is given. The search cannot check *eventually* properties.

@@ -37,8 +37,16 @@ struct PropertyResult {
     find: Option<Finding>,
     /// Whether some path broke an assumption of the property, which promises nothing on that path.
     is_unclaimed: bool,
-    /// The shortest of those paths on which it is in fact broken.
-    broken_in_fact: Option<Finding>,
+    in_fact: Option<InFact>,
+}
+
+/// What becomes of a property on the paths on which it is not claimed.
+enum InFact {
+    Kept,
+    /// With the shortest such path.
+    Broken(Finding),
+    /// Its monitors cannot tell, or a limit stopped the search.
+    Unknown,
 }
 
 /// The shortest path to a violation or witness of a property.
@@ -202,7 +210,7 @@ impl PropertyResult {
         if let Some(find) = &self.find {
             merge(&mut value, &find.json());
         }
-        if let Some(find) = &self.broken_in_fact {
+        if let Some(InFact::Broken(find)) = &self.in_fact {
             value["broken_in_fact"] = find.json();
         }
         value
@@ -220,9 +228,13 @@ impl PropertyResult {
                 );
             }
             output.line(&line)?;
-            return match &self.broken_in_fact {
-                Some(find) => find.print(say!("  in fact broken", "  确实被打破"), self.kind, output),
-                None => Ok(()),
+            return match &self.in_fact {
+                Some(InFact::Unknown) => Ok(output.line(&say!(
+                    "  whether it is in fact broken there is not known",
+                    "  无法确定它在那里是否确实被打破"
+                ))?),
+                Some(InFact::Broken(find)) => find.print(say!("  in fact broken", "  确实被打破"), self.kind, output),
+                Some(InFact::Kept) | None => Ok(()),
             };
         };
         find.print(line, self.kind, output)

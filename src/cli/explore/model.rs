@@ -141,7 +141,7 @@ where
         id: property.id,
         kind: property.kind,
         is_unclaimed: false,
-        broken_in_fact: None,
+        in_fact: None,
         find: search.found(index).map(|found| Finding {
             actions: u32::try_from(found.path.len()).unwrap_or(u32::MAX),
             lines: found.path.iter().map(ToString::to_string).collect(),

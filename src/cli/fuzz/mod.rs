@@ -194,7 +194,12 @@ fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<JobResult, F
         let end = to.min(start.saturating_add(BLOCK as u64));
         let run = |seed| play(&found.job, seed, args).inspect(|_| bar.inc(1));
         let block: Result<Vec<FuzzOutcome>, _> = (start..end).into_par_iter().map(run).collect();
-        let block = block.map_err(|error| select::refused(&error))?;
+        let mut block = block.map_err(|error| select::refused(&error))?;
+        if !args.keep_going
+            && let Some(first) = block.iter().position(|run| run.violation.is_some())
+        {
+            block.truncate(first + 1);
+        }
         find_broken_in_fact(&mut found, &block, args);
         for outcome in block {
             found.runs += 1;

@@ -5,9 +5,9 @@ use super::setup::BROKEN;
 use crate::protocol::{MyProtocol, Note};
 use engine::checks::{Kind, Watch};
 use engine::i18n::{Text, text};
-use engine::sim::{Record, World};
+use engine::sim::{Micros, Record, World};
 use kit::session::playground::Promise;
-use kit::session::{Breakage, Claims, Params};
+use kit::session::{Breakage, Claims, Faulty, Params, Tolerance};
 use kit::{notes, stateful_monitor};
 use std::collections::BTreeSet;
 
@@ -25,6 +25,12 @@ impl Claims for MyProtocolLesson {
             Text::new("No number is taken twice.", "任何数字都不会被接收两次。"),
             stateful_monitor(taken_twice),
         )]
+    }
+
+    /// The faults that may last for ever. This protocol promises no progress, so it survives them all.
+    fn tolerance(world: &World<MyProtocol>, pace: Micros) -> Option<Tolerance<MyProtocol>> {
+        let all = Vec::from_iter(world.ids());
+        Some(Tolerance::of([Faulty::among(&all, all.len()).down().cut(&all).slow(pace).slow_links(&all, pace)]))
     }
 }
 

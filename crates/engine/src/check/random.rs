@@ -31,7 +31,7 @@ impl<P: Protocol> Check<P> {
     }
 
     /// Like [`Check::fuzz`], but after each seed's run it goes on from saved worlds, and aims faults at events. That
-    /// finds violations of an *always* that need several rare events, and shorter scripts. A seed takes about three
+    /// finds violations of an *always* that need several rare events, and shorter scripts. A seed takes three to four
     /// times as long, and the saved worlds take up to about 50 MB.
     ///
     /// # Panics

@@ -20,8 +20,8 @@ use crate::session::{
 };
 #[cfg(not(target_arch = "wasm32"))]
 use crate::session::{
-    ExploreFind, FuzzOutcome, Minimised, StoredRun, Task, broken_in_fact, explore_in_fact, explore_on, fuzz,
-    fuzz_disks, fuzz_guided, minimise, minimise_guided,
+    FuzzOutcome, Minimised, StoredRun, Task, broken_in_fact, explore_in_fact, explore_on, fuzz, fuzz_disks,
+    fuzz_guided, minimise, minimise_guided,
 };
 use core::ops::Deref;
 #[cfg(not(target_arch = "wasm32"))]
@@ -108,7 +108,7 @@ pub struct Entry {
     pub explore: fn(&Params, &ExploreAsk, Look, FanOut) -> Result<ExploreOutcome, ParamError>,
     /// Looks for a state in which an unclaimed property is broken: see [`crate::session::explore_in_fact`].
     #[cfg(not(target_arch = "wasm32"))]
-    pub explore_in_fact: fn(&Params, &ExploreAsk, Look, FanOut) -> Option<ExploreFind>,
+    pub explore_in_fact: fn(&Params, &ExploreAsk, Look, FanOut) -> Option<ExploreOutcome>,
     /// Whether a random run broke a property that it did not claim: see [`crate::session::broken_in_fact`].
     #[cfg(not(target_arch = "wasm32"))]
     pub broken_in_fact: fn(&Params, &FuzzOutcome, &str, u32) -> Option<Minimised>,

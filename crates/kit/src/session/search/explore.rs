@@ -94,18 +94,18 @@ pub fn explore_on<L: Taught>(
 }
 
 /// Like [`explore_on`], for the nearest state in which the property of `settings` is not claimed, and in fact broken.
+/// `None` if its monitors cannot tell that.
 pub fn explore_in_fact<L: Taught>(
     params: &Params,
     settings: &ExploreAsk,
     on_progress: &mut dyn FnMut(&Progress) -> Option<Stopped>,
     fan: FanOut<'_>,
-) -> Option<ExploreFind> {
+) -> Option<ExploreOutcome> {
     let start = Start::new(LessonSpec::of::<L>(), params, settings.seed, BOOTED).ok()?;
     let (params, only) = (&start.params, settings.property.as_deref());
     let begin = || Typed::<L>::begin(params, settings.seed, BOOTED).broken_in_fact(only);
     begin()?;
-    let outcome = on_threads(&start, &|| begin().expect("it begins alike each time"), settings, on_progress, fan);
-    outcome.properties.into_iter().find_map(|(_, _, find)| find)
+    Some(on_threads(&start, &|| begin().expect("it begins alike each time"), settings, on_progress, fan))
 }
 
 /// Threads cannot share monitors, so each part of the search calls `moment` for its own.

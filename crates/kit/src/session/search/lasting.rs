@@ -51,6 +51,8 @@ struct Schedule {
     plan: Plan,
     lasting: Drawn,
     round: Micros,
+    /// The promises of progress whose condition has failed in this run.
+    unclaimed: Vec<&'static str>,
 }
 
 impl Schedule {
@@ -141,7 +143,7 @@ impl LastingSearch {
         add_lasting_faults(&mut plan, &lasting.inputs, random.span(Micros(1), quiet_from));
         let round = Micros((pace.0 + DELAYS_IN_A_ROUND * lasting.delay.0) * stretch);
         plan.until = quiet_from + Micros(round.0 * (SETTLING_ROUNDS + JUDGED_ROUNDS + PATIENCE_ROUNDS + 1));
-        let mut schedule = Schedule { plan, lasting, round };
+        let mut schedule = Schedule { plan, lasting, round, unclaimed: Vec::new() };
         let mut start = Start { moment: (self.prepare)(start, &mut schedule), ..start.clone() };
         let mut attempt = start.moment.attempt(&schedule.plan.acts, schedule.plan.until, None);
         // A lesson that has withdrawn its promise of service owes no answer.
@@ -149,7 +151,9 @@ impl LastingSearch {
         if is_unserved && attempt.unclaimed.iter().any(|id| (self.is_service)(id)) {
             start.moment = start.moment.with(&mut |id, _, _| id != EACH_REQUEST);
             attempt = start.moment.attempt(&schedule.plan.acts, schedule.plan.until, None);
+            schedule.unclaimed.push(EACH_REQUEST);
         }
+        attempt.unclaimed.append(&mut schedule.unclaimed);
         Played { start, schedule, attempt }
     }
 }
@@ -236,7 +240,8 @@ fn prepare<L: Taught>(start: &Start, schedule: &mut Schedule) -> Rc<dyn Moment> 
     }
     watches.retain(|watch| !schedule.lasting.excused.contains(&watch.id));
     if tolerance::<L>(&start.params).is_some_and(|it| !(it.precondition)(&rehearsal, &schedule.lasting.nodes)) {
-        watches.retain(|watch| watch.kind == Kind::Always && watch.id != EACH_REQUEST);
+        let of_progress = watches.extract_if(.., |watch| watch.kind == Kind::Eventually || watch.id == EACH_REQUEST);
+        schedule.unclaimed.extend(of_progress.map(|watch| watch.id));
     }
     Rc::new(moment)
 }
