@@ -4,7 +4,7 @@ use super::election::{CRASH, CUT_OFF, LEADER_ELECTED, RAFT, RAFT_TERMS, SERVERS,
 use crate::sim::Micros;
 use crate::ui::model::challenge::events::Pattern;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
-use crate::ui::model::challenge::terms::{HEARTBEAT, LOG, RECORD, Term};
+use crate::ui::model::challenge::terms::{HEARTBEAT, RECORD, Term};
 use crate::ui::model::challenge::tools::Tool;
 use crate::ui::model::challenge::{Challenge, Class, Held, NearMiss, Pace, Patch, Round};
 
@@ -28,7 +28,6 @@ pub static BREAK_ALONE: Challenge = Challenge {
         ),
         RECORD,
         HEARTBEAT,
-        LOG,
     ],
     first: Round {
         task: "break-alone",
