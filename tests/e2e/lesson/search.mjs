@@ -248,6 +248,23 @@ export default {
     assert.equal(await page.locator('[data-role=linear]').count(), 0);
   },
 
+  async 'a search that finds no violation shows a run in which an unclaimed promise is in fact broken'(visits) {
+    const { link } = netsplit('run', 'foundations', '--param', 'mode=timeout', '--until', '0s').json;
+    const lesson = await visits.visit({ ...INSPECTING, path: link.slice(link.indexOf('#')) });
+    const { page } = lesson;
+    await openSearch(lesson);
+    assert.equal((await searched(page)).found, 'false');
+    assert.match(await page.locator('[data-role=search-result]').textContent(), /^No property broke while its assumptions held/);
+    await page.locator('[data-role=broken-in-fact] [data-role=search-play]').click();
+    await lesson.until({ playing: false });
+    await lesson.play();
+    const skipToBreak = () => {
+      const row = () => document.querySelector('.check-row[data-id=agreement]');
+      return globalThis.fastForward(() => row().textContent.includes('in fact broken'), 30_000);
+    };
+    assert.ok(await page.evaluate(skipToBreak));
+  },
+
   async 'on a phone and in Chinese, a history is judged, and what can not be ordered is named and explained in sight'(visits) {
     const lesson = await visits.visit({ ...INSPECTING, ...PHONE, path: '#/lesson/voting?show=variant.reads-one', lang: 'zh' });
     const { page } = lesson;
