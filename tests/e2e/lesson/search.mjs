@@ -167,8 +167,9 @@ export default {
     const { page } = lesson;
     await page.getByRole('tab', { name: 'Tasks' }).click();
     await page.locator('[data-id=break-log]').getByRole('button').first().click();
-    // What was done before is not needed.
-    await lesson.menu('node-1', 'Crash');
+    // A pause that ends at once changes nothing, so no failure needs it. A crash might help the one that is found.
+    await lesson.menu('node-1', 'Pause');
+    await lesson.menu('node-1', 'Resume');
     await openSearch(lesson);
     await choose(page, 'from', 1);
     const found = await searched(page);
