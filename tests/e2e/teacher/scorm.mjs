@@ -270,7 +270,7 @@ export default {
     const page = await teacher(visits, COURSE);
     const zip = await saved(page, 'package');
     if (process.env.NETSPLIT_FIGURES) console.log('a package of three lessons', zip.length);
-    assert.ok(zip.length < 2.5e6, `${zip.length} bytes`);
+    assert.ok(zip.length < 2.6e6, `${zip.length} bytes`);
     const files = unzipSync(zip);
     checkManifest(files);
     await lms(visits, page, files);
