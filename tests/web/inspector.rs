@@ -79,6 +79,7 @@ async fn every_tab_opens_by_the_arrow_keys() {
         invoked: Moment { record: RecordId(1), step: 2, at: Micros::from_ms(3) },
         ended: None,
         outcome: Outcome::Pending,
+        is_served: false,
     };
     let props = yew::props!(netsplit::ui::inspector::Props {
         lesson: "raft",
@@ -124,6 +125,7 @@ async fn the_history_has_a_bar_and_a_row_for_each_request() {
         returned: None,
         invoked,
         ended,
+        is_served: matches!(outcome, Outcome::Answered(_)),
         outcome,
     };
     let answered = Outcome::Answered("written".to_owned());

@@ -227,6 +227,10 @@ impl Wording for This {
         } }
     }
 
+    fn serves(reply: &Outcome) -> bool {
+        matches!(reply, Outcome::Served(_))
+    }
+
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(_: &kit::session::Params) -> &'static [&'static str] {
         &["N1 point A"]

@@ -346,6 +346,9 @@ impl Wording for HdfsLesson {
             Reply::Busy => say("still busy", "上一件事还没做完"),
         } }
     }
+    fn serves(reply: &Reply) -> bool {
+        matches!(reply, Reply::Written(..) | Reply::Read(..) | Reply::Done)
+    }
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(_: &kit::session::Params) -> &'static [&'static str] {
         &["C1 rm a"]

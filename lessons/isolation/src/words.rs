@@ -174,6 +174,9 @@ impl Wording for IsolationLesson {
     fn reply(reply: &Answer, lang: Lang) -> String {
         answer(*reply, lang)
     }
+    fn serves(reply: &Answer) -> bool {
+        !reply.is_failure()
+    }
     fn export_reply(reply: &Answer) -> Option<Returned> {
         (reply.is_failure() || *reply == Answer::Refused).then_some(Returned::Failed)
     }

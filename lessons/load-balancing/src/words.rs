@@ -203,6 +203,10 @@ impl Wording for BalancingLesson {
         } }
     }
 
+    fn serves(outcome: &Outcome) -> bool {
+        matches!(outcome, Outcome::Served)
+    }
+
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(_: &kit::session::Params) -> &'static [&'static str] {
         &["B1 weight S1 2", "B1 policy random", "B1 check deep", "B1 passive on"]

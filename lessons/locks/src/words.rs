@@ -37,6 +37,9 @@ impl Wording for LocksLesson {
             Reply::Value(value) => value.to_string(),
         } }
     }
+    fn serves(reply: &Reply) -> bool {
+        *reply != Reply::Failed
+    }
     fn export_request(request: &Request) -> String {
         String::from(if *request == Request::Look { "read" } else { "add 1" })
     }

@@ -243,6 +243,12 @@ impl Wording for RetryLesson {
                 say("{}; the client assumes no charge", "{}；客户端认为未扣款", outcome(Outcome::Failed(*why), lang)),
         } }
     }
+    fn serves(reply: &Reply) -> bool {
+        matches!(reply, Reply::Paid { .. } | Reply::Price { cached: false, .. })
+    }
+    fn is_fallback(reply: &Reply) -> bool {
+        matches!(reply, Reply::Accepted | Reply::Price { cached: true, .. })
+    }
     /// `pay 5`, `quote`.
     fn parse_request(words: &str) -> Option<Request> {
         let words: Vec<&str> = words.split_whitespace().collect();

@@ -252,6 +252,9 @@ impl Wording for SelfHealingLesson {
             false => say("no worker is ready", "没有就绪的进程"),
         } }
     }
+    fn serves(served: &bool) -> bool {
+        *served
+    }
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(params: &kit::session::Params) -> &'static [&'static str] {
         match crate::setup::mode(params) {

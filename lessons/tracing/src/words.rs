@@ -121,6 +121,9 @@ impl Wording for TracingLesson {
             false => say("error after {took}", "{took} 后出错"),
         } }
     }
+    fn serves(reply: &Reply) -> bool {
+        reply.ok
+    }
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(_: &kit::session::Params) -> &'static [&'static str] {
         &["F record all", "F record some", "C adjust", "C do not adjust"]

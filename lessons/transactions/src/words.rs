@@ -41,6 +41,10 @@ impl Wording for This {
         } }
     }
 
+    fn serves(reply: &Reply) -> bool {
+        matches!(reply, Reply::Committed | Reply::Sum(_) | Reply::Aborted(Reason::Funds))
+    }
+
     fn export_reply(reply: &Reply) -> Option<Returned> {
         matches!(reply, Reply::Aborted(_)).then_some(Returned::Failed)
     }

@@ -63,6 +63,13 @@ impl Wording for VotingLesson {
     fn reply(reply: &Reply, lang: Lang) -> String {
         each!(Reply, reply => |M, inner| M::reply(inner, lang))
     }
+    fn serves(reply: &Reply) -> bool {
+        !matches!(
+            reply,
+            Reply::Majority(majority::Output::NoMajority)
+                | Reply::Quorum(quorum::Reply::Refused | quorum::Reply::TooFew)
+        )
+    }
     fn export_reply(reply: &Reply) -> Option<Returned> {
         let Reply::Quorum(reply) = reply else {
             return None;

@@ -44,6 +44,8 @@ pub struct Operation {
     pub ended: Option<Moment>,
     /// How it ended.
     pub outcome: Outcome,
+    /// Whether it has a reply that serves the client: see [`crate::session::Wording::serves`].
+    pub is_served: bool,
     /// The meaning of the reply, if the lesson states one.
     pub returned: Option<Returned>,
 }

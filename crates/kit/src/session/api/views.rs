@@ -275,19 +275,47 @@ pub struct Tally {
     pub messages: u32,
     /// Their payload size in a compact binary encoding (postcard), excluding network headers.
     pub bytes: u64,
-    /// How many requests of clients were answered.
+    /// How many requests of clients were answered, if only with an error.
     pub answers: u32,
+    /// How many were served: see [`crate::session::Wording::serves`].
+    pub served: u32,
+    /// How many got a fallback. They are neither served nor failed.
+    pub fallbacks: u32,
+    /// How many ended with an error, or because the client gave up.
+    pub failed: u32,
+    /// How many have not ended. Their client still waits, or went down while it waited.
+    pub pending: u32,
     /// How many records were counted.
     pub(crate) records: u32,
-    /// When the last answer came.
-    pub(crate) answered_at: Micros,
-    /// The longest time between two answers.
-    pub(crate) silence: Micros,
+    pub(crate) between_answers: Gaps,
+    pub(crate) between_served: Gaps,
 }
 
 impl Tally {
     /// The longest time without an answer, up to the moment `now`.
     pub fn silence(&self, now: Micros) -> Micros {
-        self.silence.max(now.max(self.answered_at) - self.answered_at)
+        self.between_answers.longest(now)
+    }
+
+    /// The longest time in which no request was served, up to the moment `now`.
+    pub fn longest_unserved(&self, now: Micros) -> Micros {
+        self.between_served.longest(now)
+    }
+}
+
+/// The times between events of one kind, from the start of the run.
+#[derive(Copy, Clone, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Gaps {
+    last_event: Micros,
+    longest_ended: Micros,
+}
+
+impl Gaps {
+    pub(crate) fn add_event(&mut self, at: Micros) {
+        *self = Self { last_event: at, longest_ended: self.longest(at) };
+    }
+
+    fn longest(self, now: Micros) -> Micros {
+        self.longest_ended.max(now.max(self.last_event) - self.last_event)
     }
 }

@@ -289,6 +289,15 @@ pub trait Wording: Lesson {
     fn request(request: &RequestOf<Self>, lang: Lang) -> String;
     /// Describes a reply.
     fn reply(reply: &ReplyOf<Self>, lang: Lang) -> String;
+    /// Whether a reply gives the client what it asked for, as far as the client can tell. An error does not, and nor
+    /// does a fallback. A refusal that a healthy system gives too, such as "insufficient funds", does.
+    fn serves(_: &ReplyOf<Self>) -> bool {
+        true
+    }
+    /// Whether a reply that does not serve offers a substitute, such as the last known price, instead of an error.
+    fn is_fallback(_: &ReplyOf<Self>) -> bool {
+        false
+    }
     /// Parses a request from command-line text, such as `put x 1`.
     fn parse_request(words: &str) -> Option<RequestOf<Self>>;
     /// The command-line text for a request: the inverse of `parse_request`.

@@ -2,7 +2,7 @@
 
 use super::session::Session;
 use crate::session::api::history::{Moment, Operation, Outcome};
-use crate::session::world::trace::AnyEvent;
+use crate::session::world::trace::{AnyEvent, RequestEnd};
 use engine::i18n::Lang;
 use engine::sim::NodeId;
 
@@ -45,6 +45,7 @@ impl Session {
                         invoked: moment,
                         ended,
                         outcome,
+                        is_served: ended.is_some_and(|end| trace.request_end(end.record) == RequestEnd::Served),
                         returned,
                     });
                 }

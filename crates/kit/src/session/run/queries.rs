@@ -11,7 +11,7 @@ use crate::session::lesson::declarations::NodeView;
 use crate::session::view::draw::Draw;
 use crate::session::view::paths::{Paths, Route};
 use crate::session::world::monitored::Passage;
-use crate::session::world::trace::{AnyEvent, AnyRecord};
+use crate::session::world::trace::{AnyEvent, AnyRecord, RequestEnd};
 use core::fmt;
 use engine::i18n::Lang;
 use engine::sim::{Micros, NodeId, RecordId};
@@ -117,10 +117,21 @@ impl Session {
                     tally.messages += 1;
                     tally.bytes += trace.bytes(record.id).unwrap_or(0) as u64;
                 }
-                AnyEvent::Replied { is_answered: true, .. } => {
-                    tally.answers += 1;
-                    tally.silence = tally.silence(record.at);
-                    tally.answered_at = record.at;
+                AnyEvent::Invoked { .. } => tally.pending += 1,
+                AnyEvent::Replied { is_answered, .. } => {
+                    tally.pending = tally.pending.saturating_sub(1);
+                    if is_answered {
+                        tally.answers += 1;
+                        tally.between_answers.add_event(record.at);
+                    }
+                    match trace.request_end(record.id) {
+                        RequestEnd::Served => {
+                            tally.served += 1;
+                            tally.between_served.add_event(record.at);
+                        }
+                        RequestEnd::Fallback => tally.fallbacks += 1,
+                        RequestEnd::Failed => tally.failed += 1,
+                    }
                 }
                 _ => {}
             }

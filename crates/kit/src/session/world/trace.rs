@@ -14,6 +14,15 @@ use engine::i18n::Lang;
 use engine::sim::{Input, LossReason, MessageId, Micros, NodeId, Protocol, Record, RecordId, What, extend_digest};
 use xxhash_rust::xxh64::Xxh64;
 
+/// What a client got in the end: see [`crate::session::Wording::serves`].
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub(crate) enum RequestEnd {
+    Served,
+    Fallback,
+    /// An error, or no reply before it gave up.
+    Failed,
+}
+
 /// What a message is in its protocol, whatever it carries and however it is drawn.
 #[derive(PartialEq)]
 pub(crate) struct MessageType {
@@ -119,6 +128,8 @@ pub(crate) trait Trace: Any {
     fn request(&self, id: RecordId, lang: Lang) -> Option<(String, String)>;
     /// A reply in words, and what it means in exports.
     fn reply(&self, id: RecordId, lang: Lang) -> Option<(String, Option<Returned>)>;
+    /// What the client got from the record that ends its request.
+    fn request_end(&self, id: RecordId) -> RequestEnd;
     /// Lets the lesson read which spans the record begins and ends.
     fn read_spans(&self, id: RecordId, lang: Lang, spans: &mut Spans);
 }
@@ -257,6 +268,14 @@ impl<L: Taught> Trace for Typed<L> {
         match &self.0.get(id)?.what {
             What::Replied { reply: Some(reply), .. } => Some((L::reply(reply, lang), L::export_reply(reply))),
             _ => None,
+        }
+    }
+
+    fn request_end(&self, id: RecordId) -> RequestEnd {
+        match self.0.get(id).map(|record| &record.what) {
+            Some(What::Replied { reply: Some(reply), .. }) if L::serves(reply) => RequestEnd::Served,
+            Some(What::Replied { reply: Some(reply), .. }) if L::is_fallback(reply) => RequestEnd::Fallback,
+            _ => RequestEnd::Failed,
         }
     }
 
