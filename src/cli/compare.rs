@@ -5,7 +5,7 @@ use super::output::{Colour, Output, aligned_right, padded};
 use super::run::{page_link, refuse_code};
 use super::words::{lang, say};
 use super::{Failure, Outcome, select, warn};
-use crate::lessons::{self, COMPARISONS, Compared, Opening};
+use crate::lessons::{self, COMPARISONS, Compared, Opening, longest_unserved};
 use crate::session::words::{Limit, link_value, link_words, print_span};
 use crate::session::{LinkError, Session, SideBySide, Tally, lesson_of};
 use crate::sim::ENGINE_VERSION;
@@ -65,7 +65,7 @@ fn known(name: &str) -> Result<(Vec<String>, Compared), Failure> {
     Ok((names.collect(), compared))
 }
 
-/// A comparison of the runs behind these links, with names such as `1: raft`.
+/// A comparison of the runs behind these links, named by what differs.
 fn of_links(links: &[String]) -> Result<(Vec<String>, Compared), Failure> {
     let refused = |error: &LinkError| Failure::Input(link_words(error, None, lang()));
     let mut runs = Vec::new();
@@ -75,9 +75,7 @@ fn of_links(links: &[String]) -> Result<(Vec<String>, Compared), Failure> {
         runs.push((select::lesson(&lesson)?.opening, link));
     }
     let compared = Compared::of_links(runs).map_err(|error| refused(&error))?;
-    let ids = compared.sides.iter().map(|(opening, _)| opening.about.id);
-    let names = (1..).zip(ids).map(|(number, id)| format!("{number}: {id}"));
-    Ok((names.collect(), compared))
+    Ok((compared.names(lang()), compared))
 }
 
 fn list(args: &CompareArgs, output: &mut Output) -> Result<(), Failure> {
@@ -101,6 +99,11 @@ fn report(names: &[String], runs: &SideBySide, output: &mut Output) -> Result<()
         say!("bytes", "字节数"),
         say!("answers", "答复数"),
         say!("longest without an answer", "最长多久没有答复"),
+        say!("served", "成功"),
+        say!("failed", "失败"),
+        say!("fallbacks", "改用备用"),
+        say!("pending", "未结束"),
+        say!("longest with none served", "最长多久没有请求成功"),
     ]];
     for (name, (run, tally)) in names.iter().zip(runs.sides()) {
         rows.push([
@@ -109,10 +112,15 @@ fn report(names: &[String], runs: &SideBySide, output: &mut Output) -> Result<()
             tally.bytes.to_string(),
             tally.answers.to_string(),
             print_span(tally.silence(run.status().now)),
+            tally.served.to_string(),
+            tally.failed.to_string(),
+            tally.fallbacks.to_string(),
+            tally.pending.to_string(),
+            longest_unserved(run, tally).map_or_else(|| "-".to_owned(), print_span),
         ]);
     }
     let width = |column: usize| rows.iter().map(|row| row[column].width()).max();
-    let widths: Vec<usize> = (0..5).filter_map(width).collect();
+    let widths: Vec<usize> = (0..rows[0].len()).filter_map(width).collect();
     for row in &rows {
         let mut line = padded(&row[0], widths[0]);
         for (cell, width) in row.iter().zip(&widths).skip(1) {
@@ -137,6 +145,11 @@ fn report_json(names: &[String], runs: &SideBySide) -> Value {
             "bytes": tally.bytes,
             "answers": tally.answers,
             "silence_us": tally.silence(run.status().now).0,
+            "served": tally.served,
+            "failed": tally.failed,
+            "fallbacks": tally.fallbacks,
+            "pending": tally.pending,
+            "unserved_us": longest_unserved(run, tally).map(|time| time.0),
             "link": run.link().ok(),
         })
     };

@@ -2,7 +2,7 @@
 
 use super::Opening;
 use crate::i18n::Text;
-use crate::session::{LinkError, Param, Params, SideBySide, script_of};
+use crate::session::{LinkError, Param, Params, Session, SideBySide, Tally, script_of};
 use crate::sim::{Input, Micros, NodeFault, NodeId, Schedule, Target};
 
 /// Runs to be seen side by side.
@@ -139,4 +139,10 @@ impl Compared {
         let runs = self.sides.iter().map(open);
         SideBySide::new(runs.collect(), self.acts.clone())
     }
+}
+
+/// The longest time in which a run served no request; `None` if nobody has made one, as in a lesson without clients.
+pub fn longest_unserved(run: &Session, tally: &Tally) -> Option<Micros> {
+    let requests = tally.served + tally.fallbacks + tally.failed + tally.pending;
+    (requests > 0).then(|| tally.longest_unserved(run.status().now))
 }

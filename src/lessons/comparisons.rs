@@ -60,12 +60,12 @@ pub static COMPARISONS: [Comparison; 3] = [
         id: "backoffs",
         title: Text::new("Five ways to wait before a retry", "重试前的五种等待方式"),
         happens: Text::new(
-            "Twenty clients send a request every second. Every ten seconds, the service crashes, and two seconds later it starts again.",
-            "二十个客户端每秒各发一个请求。服务每十秒崩溃一次，两秒后重启。",
+            "Twenty clients send a request every second. Every six seconds, the service crashes, and two seconds later it starts again.",
+            "二十个客户端每秒各发一个请求。服务每六秒崩溃一次，两秒后重启。",
         ),
         words: Text::new(
-            "Clients that do not wait repeat a request whenever it times out. That costs about twice as many messages as a fixed wait, and brings hardly any more answers. Exponential backoff saves more, since each wait is longer than the last. Jitter, the random part of a wait, is not there to save messages: it keeps the clients from coming back at the same moment.",
-            "不等待的客户端一超时就重发，消息数约为固定等待的两倍，得到的答复却几乎没有增加。指数退避的每次等待都比上一次长，所以更省消息。抖动是等待时间中随机的部分，它的作用不是节省消息，而是避免客户端同时回来。",
+            "Clients that do not wait repeat a request whenever it times out. Within a minute, that costs nearly twice as many messages as a fixed wait. Many more requests fail, too, because they use up their ten attempts sooner. Exponential backoff saves still more messages, since each wait is longer than the last. Jitter, the random part of a wait, is not there to save messages: it keeps the clients from coming back at the same moment.",
+            "不等待的客户端一超时就重发，一分钟内的消息数接近固定等待的两倍。失败的请求也多得多，因为十次尝试用完得更早。指数退避的每次等待都比上一次长，所以更省消息。抖动是等待时间中随机的部分，它的作用不是节省消息，而是避免客户端同时回来。",
         ),
         sides: &[
             crowd!("No wait", "不等待", "backoff=none"),
@@ -74,6 +74,7 @@ pub static COMPARISONS: [Comparison; 3] = [
             crowd!("Exponential, equal jitter", "指数退避，等量抖动", "backoff=exponential jitter=equal"),
             crowd!("Exponential, full jitter", "指数退避，完全抖动", "backoff=exponential jitter=full"),
         ],
-        fault: Fault { every: Micros::from_s(10), lasts: Micros::from_s(2), what: Strikes::Node(NodeId(0)) },
+        // The first crash is over before the page's first skip ends. Until it, the five runs are the same.
+        fault: Fault { every: Micros::from_s(6), lasts: Micros::from_s(2), what: Strikes::Node(NodeId(0)) },
     },
 ];

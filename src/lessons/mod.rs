@@ -9,10 +9,11 @@ mod famous;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod passages;
 pub(crate) mod practice;
+mod run_names;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod search;
 
-pub use compare::{Compared, Comparison, Side};
+pub use compare::{Compared, Comparison, Find, Side, longest_unserved};
 pub use comparisons::COMPARISONS;
 pub use famous::{FAMOUS, Famous};
 pub use kit::entry::*;

@@ -160,9 +160,16 @@ tables! {
     compare_numbers: "Costs and results of each run", "每次运行的代价与成果";
     compare_messages: "Messages", "消息数";
     compare_bytes: "Bytes", "字节数";
-    compare_answers: "Answered requests", "已答复的请求";
-    compare_each: "Bytes per answer", "每个答复的字节数";
-    compare_silence: "Longest time without an answer", "最长多久没有答复";
+    compare_served: "Served", "成功";
+    compare_failed: "Failed", "失败";
+    compare_fallbacks: "Fallbacks", "改用备用";
+    compare_pending: "Pending", "未结束";
+    compare_unserved: "Longest time with none served", "最长多久没有请求成功";
+    compare_each: "Bytes per served request", "每个成功请求的字节数";
+    compare_counts: "A request is served if the client gets what it asked for, and has failed if the client gets an error or gives up. A fallback is a substitute, such as the last known price, and counts as neither. A request is pending while its client waits, or if the client crashed while waiting.",
+        "客户端得到了所要的结果，请求就算成功；得到错误或者放弃，就算失败。“改用备用”指得到的是替代结果（例如上次的价格），既不算成功，也不算失败。客户端还在等待，或者在等待时崩溃了，请求就算未结束。";
+    compare_caveats: "A served request may still be slow, or carry wrong data. A client that waits for each answer asks less often during an outage, so fewer requests are served even if none fails. The time with none served includes time in which nobody asked.",
+        "成功的请求也可能很慢，或者带回错误的数据。如果客户端要等到答复才发下一个请求，服务中断时它发的请求就会变少，所以即使没有请求失败，成功的请求也会减少。没有请求成功的时间也包括无人发请求的时间。";
     compare_open: "Open", "打开";
     compare_over: "One of these runs has reached its limit of 150,000 steps (fewer if it has very many faults, requests or messages). All of them stop here. Restart them to go on.",
         "其中一次运行达到了 150,000 步的上限（故障、请求或消息极多时上限更低），所以全部停在这里。重新开始即可继续。";
@@ -174,7 +181,6 @@ tables! {
     compare_first: "First link", "第一个链接";
     compare_second: "Second link", "第二个链接";
     compare_go: "Compare", "比较";
-    compare_run: "{0}: {1}", "{0}：{1}";
 
     // Build the rule
     build_rules: "Rules", "规则";

@@ -136,7 +136,8 @@ fn a_comparison_names_the_run_that_has_an_old_edition() {
     let old = RELEASED.lines().find(|row| row.starts_with("raft ")).unwrap().rsplit(' ').next().unwrap();
     let new = played(lessons::find("raft").unwrap(), "1s end").link().unwrap();
     let errors = String::from_utf8(program().args(["compare", &new, old]).output().unwrap().stderr).unwrap();
-    assert!(errors.contains("2: raft: This run follows edition 1") && !errors.contains("1: raft"), "{errors}");
+    assert!(errors.contains(" (old rules): This run follows edition 1"), "{errors}");
+    assert!(errors.lines().all(|line| line.contains(" (old rules): ")), "{errors}");
 }
 
 fn any_act() -> impl Strategy<Value = String> {

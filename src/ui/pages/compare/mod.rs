@@ -2,10 +2,11 @@
 
 mod pasted_links;
 mod runs;
+mod table;
 
 use crate::i18n::Lang;
 use crate::lessons::{COMPARISONS, Comparison};
-use crate::session::{Session, SideBySide, Tally};
+use crate::session::SideBySide;
 use crate::sim::Micros;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion, speed_words};
@@ -203,8 +204,10 @@ impl Component for Compare {
                 <div class="compare">{ for stages }</div>
                 <p>{ LabStrings::of(*lang).compare_intro }</p>
                 if self.runs.is_over() { <p class="notice" role="status">{ LabStrings::of(*lang).compare_over }</p> }
-                { costs_table(*lang, &self.runs, shown, &ctx.link().callback(Msg::Open)) }
+                { table::table(*lang, &self.runs, &shown.names, &ctx.link().callback(Msg::Open)) }
                 <p>{ shown.words }</p>
+                <p class="quiet">{ LabStrings::of(*lang).compare_counts }</p>
+                <p class="quiet">{ LabStrings::of(*lang).compare_caveats }</p>
             </section>
         }
     }
@@ -321,46 +324,5 @@ impl Compare {
                 <output data-role="now">{ self.runs.now().to_string() }</output>
             </div>
         }
-    }
-}
-
-/// The costs and results of each run.
-fn costs_table(lang: Lang, runs: &SideBySide, shown: &ShownComparison, on_open: &Callback<usize>) -> Html {
-    let lab = LabStrings::of(lang);
-    let row = |(index, ((run, tally), name)): (usize, ((&Session, &Tally), &String))| {
-        let now = run.status().now;
-        let bytes_per_answer = tally.bytes.checked_div(tally.answers.into());
-        html! {
-            <tr>
-                <th scope="row">{ name.clone() }</th>
-                <td>{ tally.messages }</td>
-                <td>{ tally.bytes }</td>
-                <td>{ tally.answers }</td>
-                <td>{ bytes_per_answer.map_or_else(|| "–".to_owned(), |bytes| bytes.to_string()) }</td>
-                <td>{ tally.silence(now).to_string() }</td>
-                <td><button type="button" class="btn" aria-label={format!("{}: {name}", lab.compare_open)}
-                    onclick={on_open.reform(move |_: MouseEvent| index)}>{ lab.compare_open }</button></td>
-            </tr>
-        }
-    };
-    html! {
-        <div class="beside__wide" tabindex="0" role="region" aria-label={lab.compare_numbers}>
-            <table>
-                <thead><tr>{ for heads(lab).map(head_cell) }</tr></thead>
-                <tbody>{ for runs.sides().zip(&shown.names).enumerate().map(row) }</tbody>
-            </table>
-        </div>
-    }
-}
-
-fn heads(lab: &'static LabStrings) -> [&'static str; 7] {
-    ["", lab.compare_messages, lab.compare_bytes, lab.compare_answers, lab.compare_each, lab.compare_silence, ""]
-}
-
-/// A column without a title has no header for screen readers.
-fn head_cell(title: &'static str) -> Html {
-    match title {
-        "" => html! { <td></td> },
-        _ => html! { <th scope="col">{ title }</th> },
     }
 }

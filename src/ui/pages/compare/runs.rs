@@ -1,9 +1,8 @@
 //! The runs being compared: either a built-in comparison or runs supplied by the reader.
 
 use super::super::nothing_here;
-use crate::i18n::{Lang, fill};
-use crate::lessons::{self, COMPARISONS, Compared, Comparison, Opening};
-use crate::session::Params;
+use crate::i18n::Lang;
+use crate::lessons::{self, COMPARISONS, Compared, Comparison};
 use crate::session::words::link_words;
 use crate::strings::LabStrings;
 use crate::ui::browser::chunks;
@@ -82,16 +81,11 @@ impl ShownComparison {
         if runs.sides.is_empty() {
             return Err(nothing_here(lang));
         }
-        let name = |(number, (opening, params)): (usize, &(&Opening, Params))| {
-            let name = fill(lab.compare_run, &[&number.to_string(), opening.about.title.get(lang)]);
-            let is_old = params.old_edition_warning(opening.params, lang).is_some();
-            if is_old { name + lang.pick(" (old rules)", "（旧规则）") } else { name }
-        };
         Ok(Self {
             title: lab.compare_own.to_owned(),
             happens: lab.compare_own_happens,
             words: "",
-            names: (1..).zip(&runs.sides).map(name).collect(),
+            names: runs.names(lang),
             runs,
         })
     }
