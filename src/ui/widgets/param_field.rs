@@ -95,14 +95,37 @@ fn unit(kind: &ParamKind) -> Html {
 
 fn number(field: &Field<'_>, kind: &'static str, low: i64, high: i64, help: &str) -> Html {
     let spec = field.spec;
-    let change = field.change.reform(|event: InputEvent| {
-        let input = event.target_dyn_into::<HtmlInputElement>()?;
-        spec.parse(input.value().trim())
+    let change = field.change.reform(|text: String| spec.parse(text.trim()));
+    let accepted = (!field.refused).then(|| spec.word(field.value));
+    html! { <NumberInput name={spec.key} {kind} {low} {high} help={help.to_owned()} {accepted} {change} /> }
+}
+
+#[derive(Properties, PartialEq)]
+struct NumberProps {
+    name: &'static str,
+    kind: &'static str,
+    low: i64,
+    high: i64,
+    help: String,
+    /// The value in words, or `None` if what was typed is refused.
+    accepted: Option<String>,
+    change: Callback<String>,
+}
+
+/// Refused text stays in the field, because it may be the beginning of a good number: 3 on the way to 300.
+#[component]
+fn NumberInput(props: &NumberProps) -> Html {
+    let typed = use_mut_ref(String::new);
+    let value = props.accepted.clone().unwrap_or_else(|| typed.borrow().clone());
+    let on_input = props.change.reform(move |event: InputEvent| {
+        let text = event.target_dyn_into::<HtmlInputElement>().map_or_else(String::new, |input| input.value());
+        typed.replace(text.clone());
+        text
     });
     html! {
-        <input type={kind} min={low.to_string()} max={high.to_string()}
-            aria-invalid={field.refused.then_some("true")} aria-describedby={help.to_owned()}
-            value={spec.word(field.value)} oninput={change} data-key={spec.key} />
+        <input type={props.kind} min={props.low.to_string()} max={props.high.to_string()}
+            aria-invalid={props.accepted.is_none().then_some("true")} aria-describedby={props.help.clone()}
+            {value} oninput={on_input} data-key={props.name} />
     }
 }
 
