@@ -86,7 +86,8 @@ tables! {
     task_set_up: "Set up this task", "按任务要求设置";
     task_unfit: "This task needs other settings.", "这个任务需要其他设置。";
     tasks_count: "{0} of {1} solved", "已完成 {0} / {1}";
-    variants_intro: "Each of these leaves out one rule. Choose one, and make a property fail.",
+    what_if_links: "What if: compare with your own numbers", "假设分析：用自己的数字来比较";
+    variants_intro: "Each broken variant leaves out one rule. Choose one, and make a property fail.",
         "每个变体都少了一条规则。选一个，想办法让某条性质被违反。";
     variant_running: "running", "正在运行";
     variant_run: "Run this one", "运行这个";
@@ -94,6 +95,7 @@ tables! {
     show_run: "Show me a run", "看一次运行";
     solutions: "Solutions, as runs", "任务解答（可播放的运行）";
     setup_note: "Your choices take effect in a new run.", "这里的选择在新的运行中生效。";
+    more_settings: "More settings", "更多设置";
     seed_note: "The same seed gives the same run.", "相同的种子得到相同的运行。";
     seed_bad: "The seed must be a whole number from 0 to {0}.", "种子应为 0 到 {0} 之间的整数。";
     number_bad: "Enter a whole number from {0} to {1}.", "请输入 {0} 到 {1} 之间的整数。";

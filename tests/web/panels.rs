@@ -467,7 +467,8 @@ async fn a_variant_begins_a_run_of_its_own() {
     let props = drawn(move || variants_panel(Lang::En, &shown));
     let panel = Mounted::<Drawn>::with(props).await;
     assert_eq!(panel.all("[aria-current=true]").len(), 1);
-    panel.click("[data-id=vote-not-persisted] button").await;
+    panel.click("[data-id=vote-not-persisted] summary").await;
+    panel.click("[data-id=vote-not-persisted] [open] button").await;
     let spec = raft().params.iter().find(|spec| spec.key == "variant");
     let value = spec.and_then(|spec| spec.parse("vote-not-persisted"));
     let params = params.with(raft().params, "variant", value.expect("a variant"));
@@ -488,7 +489,7 @@ async fn the_set_up_refuses_what_is_no_number_and_restarts_with_the_rest() {
         on,
     });
     let panel = Mounted::<SetupPanel>::with(props).await;
-    let seed = panel.one("[data-key=seed]");
+    let seed = panel.one("[data-key=seed]:not(details *)");
     let submit = panel.one("[type=submit]");
     type_into(&seed, "many").await;
     assert_eq!(seed.get_attribute("aria-invalid").as_deref(), Some("true"));

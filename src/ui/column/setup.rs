@@ -8,11 +8,16 @@ use crate::strings::Strings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::command::Command;
+use crate::ui::model::main_settings::main_fields;
+use crate::ui::model::run::FIRST_SEED;
 use crate::ui::model::stories::{STORY, running_demonstration};
 use crate::ui::widgets::param_field;
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
+
+/// The key of the seed's field.
+const SEED: &str = "seed";
 
 /// The parameters that a lesson has.
 #[derive(Copy, Clone, Debug)]
@@ -52,6 +57,14 @@ struct Draft {
     refused: Option<&'static str>,
 }
 
+/// One field of the form, drawn.
+struct Field {
+    key: &'static str,
+    /// Whether it is refused, or differs from its default in the form or in the run.
+    is_changed: bool,
+    html: Html,
+}
+
 /// The form. Nothing changes until the reader restarts.
 #[component]
 pub fn SetupPanel(props: &Props) -> Html {
@@ -84,11 +97,14 @@ pub fn SetupPanel(props: &Props) -> Html {
             set.emit(Draft { params: Params::defaults(specs.0), refused: None, ..draft.clone() });
         }
     };
+    let mut fields = param_fields(props, &draft, &set, lang);
+    let is_changed = seed != Ok(FIRST_SEED) || props.seed != FIRST_SEED;
+    fields.push(Field { key: SEED, is_changed, html: seed_field(&draft, &set, lang, bad_seed) });
+    let fields = use_fold(props.lesson, fields, strings);
     html! {
         <form class="setup" onsubmit={restart} novalidate=true>
             <p class="quiet">{ strings.more().setup_note }</p>
-            { fields(props, &draft, &set, lang) }
-            { seed_field(&draft, &set, lang, bad_seed) }
+            { fields }
             <p class="setup__buttons">
                 <button type="submit" class="btn btn--primary"
                     disabled={seed.is_err() || draft.refused.is_some()}>
@@ -100,32 +116,73 @@ pub fn SetupPanel(props: &Props) -> Html {
     }
 }
 
+/// Shows the main fields and the changed ones, and folds the others under *More settings*.
+///
+/// A field that moves loses the focus. So none leaves the fold while that is open, and none ever returns to it.
+#[hook]
+fn use_fold(lesson: &'static str, fields: Vec<Field>, strings: &'static Strings) -> Html {
+    let is_open = use_state_eq(|| false);
+    let unfolded = use_mut_ref(Vec::<&'static str>::new);
+    let mut unfolded = unfolded.borrow_mut();
+    let main = main_fields(lesson, &Vec::from_iter(fields.iter().map(|field| field.key)));
+    let (mut shown, mut folded) = (Vec::new(), Vec::new());
+    for Field { key, is_changed, html } in fields {
+        if !*is_open && (is_changed || main.contains(&key)) && !unfolded.contains(&key) {
+            unfolded.push(key);
+        }
+        if unfolded.contains(&key) {
+            shown.push(html);
+        } else {
+            folded.push(html);
+        }
+    }
+    let on_toggle = move |event: Event| {
+        is_open.set(event.target_dyn_into::<Element>().is_some_and(|fold| fold.has_attribute("open")));
+    };
+    html! {
+        <>
+            <div class="setup">{ for shown }</div>
+            <details class="setup__more" hidden={folded.is_empty()} ontoggle={on_toggle}>
+                <summary>{ strings.more().more_settings }</summary>
+                <div class="setup">{ for folded }</div>
+            </details>
+        </>
+    }
+}
+
 /// The fields for the parameters that apply to this kind of run.
-fn fields(props: &Props, draft: &Draft, set: &Callback<Draft>, lang: Lang) -> Html {
-    let fields = props.specs.0.iter().filter(|spec| {
-        let value = draft.params.get(props.specs.0, spec.key);
-        if matches!(spec.kind, ParamKind::Rule(_)) {
-            // A rule's lines are chosen in the tab *Build*. Its field appears here only so that it can be reset.
-            return value != 0;
-        }
-        if spec.key == EDITION {
-            // The form begins a new run, which has the newest edition.
-            return false;
-        }
-        // The variant's field stays even if its value has no effect, so that the reader can reset it.
-        spec.key == VARIANT || is_offered(props, &draft.params, spec, value)
-    });
+fn param_fields(props: &Props, draft: &Draft, set: &Callback<Draft>, lang: Lang) -> Vec<Field> {
+    let specs = props.specs;
     let field_of = |spec: &'static Param| {
         let change = {
-            let (draft, specs) = (draft.clone(), props.specs);
+            let draft = draft.clone();
             set.reform(move |value: Option<i64>| draft.with(specs, spec.key, value))
         };
-        let value = draft.params.get(props.specs.0, spec.key);
+        let value = draft.params.get(specs.0, spec.key);
         let refused = draft.refused == Some(spec.key);
         let offered = |value| is_offered(props, &draft.params, spec, value);
-        param_field::field(param_field::Field { spec, value, offered: &offered, refused, form: "", change }, lang)
+        let field = param_field::Field { spec, value, offered: &offered, refused, form: "", change };
+        let is_changed = refused || value != spec.default || props.params.get(specs.0, spec.key) != spec.default;
+        Field { key: spec.key, is_changed, html: param_field::field(field, lang) }
     };
-    fields.map(field_of).collect()
+    specs.0.iter().filter(|spec| has_field(props, &draft.params, spec)).map(field_of).collect()
+}
+
+/// Whether a parameter has a field while the form holds these values.
+fn has_field(props: &Props, params: &Params, spec: &Param) -> bool {
+    let value = params.get(props.specs.0, spec.key);
+    let offers = |value| is_offered(props, params, spec, value);
+    match spec.kind {
+        // A rule's lines are chosen in the tab *Build*. Its field appears here only so that it can be reset.
+        ParamKind::Rule(_) => value != 0,
+        // The form begins a new run, which has the newest edition.
+        _ if spec.key == EDITION => false,
+        // The variant's field stays even if its value has no effect, so that the reader can reset it.
+        _ if spec.key == VARIANT => true,
+        // So does any field whose value conflicts with another, such as a quorum above the number of replicas.
+        ParamKind::Range(least, ..) => offers(value) || offers(least),
+        _ => offers(value) || offers(spec.default),
+    }
 }
 
 /// Whether a value means something in a run with these parameters. A course may leave out variants and stories.
@@ -177,12 +234,12 @@ fn seed_field(draft: &Draft, set: &Callback<Draft>, lang: Lang, bad: Option<Stri
         })
     };
     html! {
-        <div class="field">
+        <div class="field" key={SEED}>
             <label>
                 <span class="field__name">{ strings.more().seed }</span>
                 <input inputmode="numeric" autocomplete="off" value={draft.seed.clone()}
                     aria-describedby="help-seed" aria-invalid={bad.is_some().then_some("true")}
-                    oninput={change} data-key="seed" />
+                    oninput={change} data-key={SEED} />
             </label>
             <p id="help-seed" class="field__help">{ strings.more().seed_note }</p>
             if let Some(bad) = bad {

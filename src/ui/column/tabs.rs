@@ -12,6 +12,7 @@ use crate::ui::browser::settings::Prefs;
 use crate::ui::lab::{Lab, Panel};
 use crate::ui::model::command::Command;
 use crate::ui::model::story_progress::StoryId;
+use crate::what_if::listing::LISTED;
 use yew::prelude::*;
 
 /// Draws the tab of that name, which is not the story.
@@ -56,15 +57,32 @@ fn content(prefs: &Prefs, props: &Props, selected: &str) -> Html {
         PRACTICE_TAB => {
             html! { <practice::Loader lesson={props.lesson} is_presenting={props.is_presenting} {course} {on} /> }
         }
-        VARIANTS_TAB => variants_panel(
-            prefs.lang(),
-            &variants::Props { lesson: props.lesson, prose, specs, params, seed, course, on },
-        ),
+        VARIANTS_TAB => {
+            let variants = variants::Props { lesson: props.lesson, prose, specs, params, seed, course, on };
+            html! { <>{ questions(prefs, props) }{ variants_panel(prefs.lang(), &variants) }</> }
+        }
         SETUP_TAB => {
             html! { <SetupPanel lesson={props.lesson} {specs} {params} {seed} {course} {on} /> }
         }
         _ => at_story(props.lesson, prose, course.as_deref(), story_under_way(props)),
     }
+}
+
+/// Links to the lesson's questions in *What if*. A course has none, because they would lead out of it.
+fn questions(prefs: &Prefs, props: &Props) -> Option<Html> {
+    let listed = LISTED.iter().filter(|question| question.lessons.contains(&props.lesson));
+    let links = Vec::from_iter(listed.map(|question| {
+        html! { <li><a href={question.hash()}>{ question.title.get(prefs.lang()) }</a></li> }
+    }));
+    if links.is_empty() || props.course.is_some() {
+        return None;
+    }
+    Some(html! {
+        <div class="what-if-links">
+            <h2>{ prefs.strings().more().what_if_links }</h2>
+            <ul>{ for links }</ul>
+        </div>
+    })
 }
 
 /// The tab in which the reader assembles a protocol rule from given lines. It is in the lab, because a failure search

@@ -31,7 +31,7 @@ pub struct Props {
     pub on: Callback<Command>,
 }
 
-/// The correct protocol and its broken variants; choosing one begins a new run.
+/// The correct protocol and its broken variants, each folded to its title. Choosing one begins a new run.
 pub fn variants_panel(lang: Lang, props: &Props) -> Html {
     let strings = Strings::of(lang);
     let Some(choices) = choices(props.specs) else {
@@ -75,25 +75,29 @@ fn variant(lang: Lang, props: &Props, choice: &Choice) -> Html {
     let corrected = props.params.corrected(specs);
     let running = props.params.get(specs, VARIANT) == choice.value && (choice.value != 0 || corrected == props.params);
     let changed = corrected.with(specs, VARIANT, choice.value);
-    let run = changed.ok().filter(|_| !running).map(|params| {
+    let on_click = changed.ok().filter(|_| !running).map(|params| {
         let seed = props.seed;
-        let on_click = props.on.reform(move |_: MouseEvent| Command::RestartWith { params: params.clone(), seed });
-        html! {
-            <button type="button" class="btn" onclick={on_click}>{ strings.more().variant_run }</button>
-        }
+        props.on.reform(move |_: MouseEvent| Command::RestartWith { params: params.clone(), seed })
     });
     let html = props.prose.get(&format!("variant.{}", choice.name));
     html! {
         <li key={choice.name} class={classes!("variant", running.then_some("variant--running"))}
             aria-current={running.then_some("true")} data-id={choice.name}>
-            <h2>{ choice.label.get(lang) }</h2>
-            if let Some((_, html)) = html {
-                { prose_text(html) }
-            }
-            if running {
-                <p class="variant__running">{ strings.more().variant_running }</p>
-            }
-            { run }
+            <details>
+                <summary>
+                    <h2>{ choice.label.get(lang) }</h2>
+                    if running {
+                        { " " }<span class="variant__running">{ strings.more().variant_running }</span>
+                    }
+                </summary>
+                if let Some((_, html)) = html {
+                    { prose_text(html) }
+                }
+                // The button stays after it was pressed, and so keeps the focus.
+                <button type="button" class="btn" aria-disabled={running.then_some("true")} onclick={on_click}>
+                    { strings.more().variant_run }
+                </button>
+            </details>
         </li>
     }
 }

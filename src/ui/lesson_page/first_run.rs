@@ -13,10 +13,7 @@ use crate::ui::model::modes::{Arrival, Modes, READING_TAB};
 use crate::ui::model::player::LessonModel;
 use crate::ui::model::player::arrival::{names_only_lesson, new_run};
 use crate::ui::model::route::{CARD, LessonRoute, asked as query_value, asks_playground};
-use crate::ui::model::run::{RunCell, cell};
-
-/// The seed of a lesson that was opened without a link: everybody sees the same first run.
-const FIRST_SEED: u64 = 1;
+use crate::ui::model::run::{FIRST_SEED, RunCell, cell};
 
 /// Whether the lesson at `route` starts running without input. `from_start` is the setting that turns this off.
 /// It is also off for a student whose course gives them seeds of their own (`enrolment::own`).

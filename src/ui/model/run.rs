@@ -4,6 +4,9 @@ use crate::session::Session;
 use std::cell::RefCell;
 use std::rc::Rc;
 
+/// The seed of a lesson that was opened without a link: everybody sees the same first run.
+pub const FIRST_SEED: u64 = 1;
+
 /// A run, shared between the page that owns it and the panels that ask it.
 pub type RunCell = Rc<RefCell<Box<Session>>>;
 

@@ -123,6 +123,43 @@ async function panelsLeavePage(lesson) {
   }
 }
 
+/** Raft's *Experiments* leads to its questions, and folds its variants. */
+async function runsFoldedVariant({ page }) {
+  await page.locator('#tab-variants').press('Enter');
+  const variant = page.locator('.variant[data-id=vote-not-persisted]');
+  await variant.waitFor();
+  const questions = await page.locator('.what-if-links a').evaluateAll((all) => all.map((it) => it.getAttribute('href')));
+  assert.deepEqual(questions, ['#/what-if/raft-sites', '#/what-if/raft-timeout', '#/what-if/algorithms']);
+  assert.equal(await page.locator('.variant :is(.prose, button):visible').count(), 0, 'only titles are shown');
+  await variant.locator('summary').first().press('Enter');
+  await variant.getByRole('button').press('Enter');
+  await variant.and(page.locator('[aria-current]')).locator('button:focus').waitFor();
+}
+
+/** A field of *Set-up* keeps the focus while it is edited, and is never folded while it is changed or wrong. */
+async function editsFoldedFields({ page }) {
+  const shown = () => page.locator('.story-column [data-key]:visible').evaluateAll((all) => all.map((it) => it.dataset.key));
+  const field = (key) => page.locator(`.story-column [data-key=${key}]`);
+  const type = async (key, text) => {
+    await field(key).press('ControlOrMeta+a');
+    await page.keyboard.type(text);
+    assert.equal(await field(key).and(page.locator(':focus')).inputValue(), text);
+  };
+  await page.locator('[data-section=setup]').press('Enter');
+  await field('nodes').waitFor();
+  assert.deepEqual(await shown(), ['nodes', 'variant', 'pre_vote', 'election_min_ms', 'latency_ms', 'check_quorum']);
+  const more = page.locator('.setup__more > summary');
+  await more.press('Enter');
+  await type('election_spread_ms', '1500');
+  await type('clients', '9');
+  await more.press('Enter');
+  await field('clients').and(page.locator('[aria-invalid]:not(details *)')).waitFor();
+  await type('election_spread_ms', '150');
+  assert.equal((await shown()).length, 8, 'a field that is back at its default stays');
+  // Its first digit alone is out of range.
+  await type('election_min_ms', '300');
+}
+
 export default {
   async 'the whole flow'(visits) {
     const lesson = await visits.visit({ ...INSPECTING, path: '' });
@@ -168,6 +205,9 @@ export default {
     assert.equal((await lesson.status()).step, step);
     const next = await lesson.toLeader();
     assert.ok(next.term > leader.term);
+
+    await runsFoldedVariant(lesson);
+    await editsFoldedFields(lesson);
   },
 
   async 'single keys work wherever the focus rests and on a Cyrillic keyboard, until they are switched off'(visits) {

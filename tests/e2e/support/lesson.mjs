@@ -227,6 +227,11 @@ export class Lesson {
       if (await folded.isVisible()) await folded.click();
     }
     if (part !== section) await this.page.locator(`[data-section=${section}]`).click();
+    if (section === 'variants' || section === 'setup') {
+      await this.page.locator(`[data-section=${section}][aria-pressed=true]`).waitFor();
+      // Tests of text and layout are to see every variant and field.
+      await this.page.locator('#panel-variants details').evaluateAll((all) => all.forEach((it) => it.setAttribute('open', '')));
+    }
     if (section === 'practice') await this.page.locator('.practice__title').waitFor();
     if (section === 'more') await this.page.locator('[data-role=reading][aria-busy=false]').waitFor();
   }
