@@ -138,6 +138,8 @@ impl Lesson for RetryLesson {
                 _ => RetryAfterForm::Date(after_s),
             },
             service_time: ms("service_ms"),
+            tail_percent: count("tail_percent").into(),
+            tail: ms("tail_ms"),
             workers: count("workers"),
             queue_max: count("queue").into(),
             keep_keys_for: Micros::from_s(chosen.number("keep_keys_s")),

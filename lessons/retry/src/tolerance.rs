@@ -26,6 +26,8 @@ pub fn declared(world: &World<Retry>, pace: Micros) -> Tolerance<Retry> {
     Tolerance::<Retry>::of([operator(), backup, other_clients])
         .or([slow_backup])
         .or([operator(), service.excusing("recovers", ONE_SERVICE).excusing("settles", ONE_SERVICE)])
+        // With a tail, every attempt of a request can be too slow by chance.
+        .provided(|world, _| !world.protocol().has_tail())
         .serving(
             |request| matches!(request, Request::Pay { .. }),
             |reply| matches!(reply, Reply::Paid { .. } | Reply::Accepted),

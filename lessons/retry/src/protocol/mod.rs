@@ -190,6 +190,10 @@ pub struct Retry {
     pub retry_after: RetryAfterForm,
     /// How long a worker takes for a call.
     pub service_time: Micros,
+    /// The share of the calls that take longer: the *tail* of the distribution of service times.
+    pub tail_percent: u32,
+    /// The mean extra time of such a call. Each takes between half and one and a half times this.
+    pub tail: Micros,
     /// How many calls the service works on at a time.
     pub workers: u16,
     /// How many calls may wait for a worker.
@@ -236,6 +240,8 @@ impl Retry {
             cache: true,
             retry_after: RetryAfterForm::None,
             service_time: Micros::from_ms(20),
+            tail_percent: 0,
+            tail: Micros::ZERO,
             workers: 2,
             queue_max: 20,
             keep_keys_for: Micros::from_s(86_400),
@@ -254,6 +260,16 @@ impl Retry {
     /// True for clients.
     pub fn is_client(&self, id: NodeId) -> bool {
         id >= FIRST_CLIENT
+    }
+
+    /// Whether some calls take longer than others.
+    pub fn has_tail(&self) -> bool {
+        self.tail_percent > 0 && self.tail > Micros::ZERO
+    }
+
+    /// The mean time for which a call keeps a worker busy, including the tail.
+    pub fn mean_service_time(&self) -> Micros {
+        self.service_time + Micros(self.tail.0 * u64::from(self.tail_percent) / 100)
     }
 
     /// A hard upper bound on the retries and hedges that the budgets allow across all clients

@@ -6,7 +6,7 @@ use super::policy::http_date;
 use super::policy::idempotency::Ledger;
 use super::state::{Disk, Job, Service};
 use super::{Answer, Call, Note, Request, Retry, RetryAfterForm, Timer, Variant, clock};
-use engine::sim::{Cx, NodeId};
+use engine::sim::{Cx, Micros, NodeId};
 
 /// The moment of Unix time at which every run starts, in seconds: 1 January 2026, 00:00:00 GMT.
 pub const EPOCH_S: i64 = 1_767_225_600;
@@ -57,8 +57,18 @@ impl Retry {
     fn start(&self, service: &mut Service, worker: usize, job: Job, cx: &mut Cx<Self>) {
         if let (Some(slot), Ok(number)) = (service.workers.get_mut(worker), u16::try_from(worker)) {
             *slot = Some(job);
-            cx.arm(Timer::Work(number), self.service_time);
+            let extra = self.draw_tail(cx);
+            cx.arm(Timer::Work(number), self.service_time + extra);
         }
+    }
+
+    /// The extra time of one call. Without a tail, this draws no random number.
+    fn draw_tail(&self, cx: &mut Cx<Self>) -> Micros {
+        if !cx.random().chance_ppm(self.tail_percent * 10_000) {
+            return Micros::ZERO;
+        }
+        let half = Micros(self.tail.0 / 2);
+        cx.random().span(half, self.tail + half)
     }
 
     /// A worker is done: now its call takes effect, and is answered.

@@ -6,7 +6,7 @@ use kit::session::Param;
 
 /// The lesson's parameters.
 #[rustfmt::skip]
-pub static PARAMS: [Param; 31] = [
+pub static PARAMS: [Param; 33] = [
     param!("clients", 1..=200, default: 1,
         label: ("Clients", "客户端数"),
         help: ("One is easiest to follow; many can cause a storm.", "一个最容易看懂；多了会形成风暴。")),
@@ -139,4 +139,10 @@ pub static PARAMS: [Param; 31] = [
             "In edition 1, a client's breaker and budget measure time by its wall clock, which can jump. In editions 1 and 2, a client may assume no charge although its payment is charged.",
             "在第 1 版中，客户端的断路器和预算按墙上时钟计时，而墙上时钟可能跳变。在第 1、2 版中，付款明明会被扣款，客户端却可能认为未扣款。",
         )),
+    param!("tail_percent", 0..=100 "%", default: 0,
+        label: ("Calls that take longer", "耗时更长的调用"),
+        help: ("They are chosen at random.", "随机选出。")),
+    param!("tail_ms", 0..=60_000 "ms", default: 0,
+        label: ("Extra time of those calls, mean", "这些调用的平均额外耗时"),
+        help: ("The worker stays busy for ½ to 1½ times this.", "工作线程被多占用其一半到一倍半的时间。")),
 ];

@@ -76,7 +76,7 @@ fn rates(past: &Past<'_>, at: Micros) -> Sample {
 
 /// The calls that the service can handle in a second. `None` unless many clients send requests periodically.
 pub fn capacity(retry: &Retry) -> Option<u32> {
-    let calls = u64::from(retry.workers) * MICROS_PER_S / retry.service_time.0.max(1);
+    let calls = u64::from(retry.workers) * MICROS_PER_S / retry.mean_service_time().0.max(1);
     (retry.clients >= CLIENTS_MIN && retry.client_period > Micros::ZERO).then(|| saturating_u32(calls))
 }
 

@@ -8,6 +8,7 @@ mod fuzz;
 mod jitter;
 mod no_charge;
 mod practice;
+mod tail;
 mod why;
 
 testkit::lesson_tests!(lesson_retry::ENTRY, lacks {});
