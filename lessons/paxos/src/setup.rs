@@ -97,7 +97,7 @@ built! {
 
 /// The lesson's parameters.
 #[rustfmt::skip]
-pub static PARAMS: [Param; 15] = [
+pub static PARAMS: [Param; 16] = [
     param!("mode",
         among [
             "single" => ("One value", "选定一个值"),
@@ -177,11 +177,17 @@ pub static PARAMS: [Param; 15] = [
             "In edition 1, the task with eight abandoned ballots may also count those that came after a value was chosen.",
             "在第 1 版中，要求放弃八个提案的任务可能把值被选定之后放弃的提案也算在内。",
         )),
+    param!("client_timeout_ms", 10..=60_000 "ms", default: 500,
+        label: ("Many values: client timeout", "一串值：客户端超时"),
+        help: ("The client then asks the next machine.", "超时后，客户端改问下一台机器。")),
 ];
 
 // Values of the setting `layout`.
 const LAYOUT_USUAL: i64 = 0;
 const LAYOUT_APART: i64 = 1;
+
+/// The default of `client_timeout_ms`. The pace has room for it, and grows by whatever a longer timeout adds.
+const CLIENT_TIMEOUT_USUAL: Micros = Micros::from_ms(500);
 
 impl Lesson for PaxosLesson {
     type P = Paxos;
@@ -230,9 +236,9 @@ impl Lesson for PaxosLesson {
             backoff: chosen.ms("backoff_ms"),
             election_timeout_min,
             election_timeout_max: election_timeout_min + election_timeout_min,
+            client_retry_timeout: chosen.ms("client_timeout_ms"),
             client_period: chosen.ms("write_every_ms"),
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
-            ..Paxos::multi(acceptors, 0)
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
@@ -244,7 +250,10 @@ impl Lesson for PaxosLesson {
             // One value is chosen within a few messages: faults have to come that fast.
             Mode::Single => Micros(paxos.ballot_timeout.0 / 3),
             // One timeout until a node tries to lead, and another in case several do.
-            Mode::Multi => paxos.election_timeout_max + paxos.election_timeout_max,
+            Mode::Multi => {
+                let election = paxos.election_timeout_max + paxos.election_timeout_max;
+                election + paxos.client_retry_timeout.since(CLIENT_TIMEOUT_USUAL)
+            }
         }
     }
 }

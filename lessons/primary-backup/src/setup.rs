@@ -89,7 +89,7 @@ built! {
 }
 
 #[rustfmt::skip]
-pub static PARAMS: [Param; 18] = [
+pub static PARAMS: [Param; 19] = [
     param!("mode",
         among ["pair" => ("Primary and backups", "一主多备"), "chain" => ("Chain", "链式复制")],
         default: "pair",
@@ -176,6 +176,9 @@ pub static PARAMS: [Param; 18] = [
             "In editions 1 and 2, a slow server can be dropped and added for ever, and a removed one can keep sending clients to a dead primary. In edition 1, the view service also recognises a new disk only while it is empty.",
             "在第 1、2 版中，缓慢的服务器可能被无休止地移出又加入，被移出的服务器还可能一直让客户端去找已宕机的主节点。此外，在第 1 版中，视图服务只在新磁盘还空着时才认得出它。",
         )),
+    param!("client_timeout_ms", 10..=60_000 "ms", default: 500,
+        label: ("Client timeout", "客户端超时"),
+        help: ("The client then asks the next server.", "超时后，客户端改问下一台服务器。")),
 ];
 
 /// The role by which scripts and `World::player` find the primary.
@@ -185,6 +188,9 @@ pub const PRIMARY_ROLE: u8 = 0;
 const KEEPS_ONLY_VIEWS: i64 = 0;
 const RESTORES_SERVERS: i64 = 2;
 const WAITS_FOR_ALL: i64 = 0;
+
+/// The default of `client_timeout_ms`. The pace has room for it, and grows by whatever a longer timeout adds.
+pub const CLIENT_TIMEOUT_USUAL: Micros = Micros::from_ms(500);
 
 impl Lesson for PrimaryBackupLesson {
     type P = Store;
@@ -229,15 +235,20 @@ impl Lesson for PrimaryBackupLesson {
             edition: params.edition(&PARAMS),
             ..PrimaryBackup::new(mode, members + chosen.count("spares"))
         };
-        Served { period: chosen.ms("write_every_ms"), ..Served::new(server, chosen.count("clients")) }
+        Served {
+            retry_timeout: chosen.ms("client_timeout_ms"),
+            period: chosen.ms("write_every_ms"),
+            ..Served::new(server, chosen.count("clients"))
+        }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
     }
     /// Until a server counts as dead, and as long again until all members have the log.
     fn pace(params: &Params) -> Micros {
-        let dead = Self::protocol(params).server.dead_time();
-        dead + dead
+        let store = Self::protocol(params);
+        let dead = store.server.dead_time();
+        dead + dead + store.retry_timeout.since(CLIENT_TIMEOUT_USUAL)
     }
     /// A chain always waits for all its servers, so it is offered no other choice of `wait`.
     fn offers(params: &Params, key: &str, value: i64) -> bool {

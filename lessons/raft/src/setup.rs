@@ -190,7 +190,7 @@ built! {
 
 /// The lesson's parameters.
 #[rustfmt::skip]
-pub static PARAMS: [Param; 16] = [
+pub static PARAMS: [Param; 17] = [
     param!("nodes", one of [3, 5, 7, 9], default: 5,
         label: ("Servers", "服务器数"),
         help: ("A cluster of 2f + 1 servers survives the crash of any f.", "2f + 1 台服务器可以容忍任意 f 台崩溃。")),
@@ -272,6 +272,9 @@ pub static PARAMS: [Param; 16] = [
             "In edition 1, a very late heartbeat can cause a stale read, and a distant spare may never join while clients write. In editions 1 and 2, a client's retries can keep its read from being answered.",
             "在第 1 版中，一条来得很晚的心跳可能导致读到旧值；客户端持续写入时，较远的备用服务器可能始终无法加入。在第 1、2 版中，客户端的重试可能使它的读请求始终得不到答复。",
         )),
+    param!("client_timeout_ms", 10..=60_000 "ms", default: 500,
+        label: ("Client timeout", "客户端超时"),
+        help: ("The client then asks the next server.", "超时后，客户端改问下一台服务器。")),
 ];
 
 /// Whether the variant is `old-round-counted`.
@@ -304,6 +307,9 @@ pub const LEADER_ROLE: u8 = 0;
 /// The largest clock drift under which leases are safe. With ±10 %, no clock runs 1.25 times as fast as another.
 const LEASE_DRIFT_PPM: i32 = 100_000;
 
+/// The default of `client_timeout_ms`. The pace has room for it, and grows by whatever a longer timeout adds.
+const CLIENT_TIMEOUT_USUAL: Micros = Micros::from_ms(500);
+
 impl Lesson for RaftLesson {
     type P = Raft;
     const ABOUT: &'static About = &ABOUT;
@@ -327,6 +333,7 @@ impl Lesson for RaftLesson {
         Raft {
             election_timeout_min: min,
             election_timeout_max: min + chosen.ms("election_spread_ms"),
+            client_retry_timeout: chosen.ms("client_timeout_ms"),
             client_period: chosen.ms("write_every_ms"),
             pre_vote: chosen.is_on("pre_vote"),
             check_quorum: chosen.is_on("check_quorum"),
@@ -347,8 +354,8 @@ impl Lesson for RaftLesson {
     }
     /// One timeout until a server becomes a candidate, and another in case of a split vote.
     fn pace(params: &Params) -> Micros {
-        let timeout_max = Self::protocol(params).election_timeout_max;
-        timeout_max + timeout_max
+        let raft = Self::protocol(params);
+        raft.election_timeout_max + raft.election_timeout_max + raft.client_retry_timeout.since(CLIENT_TIMEOUT_USUAL)
     }
     fn drift_max_ppm(params: &Params) -> Option<i32> {
         let is_leased = Self::protocol(params).reads == Reads::Lease;

@@ -69,6 +69,8 @@ mod writes;
 pub use message::{Index, Message, Note, Record, Timer, View, ViewNumber};
 pub use state::{Book, Disk, Event, Happened, Keeper, Node, Replica};
 
+pub use engine::protocols::client::QUEUE_MAX;
+
 use engine::protocols::Edition;
 use engine::protocols::served::{Asked, Served, Server, ServerCx};
 use engine::protocols::variants::{Variants, together};

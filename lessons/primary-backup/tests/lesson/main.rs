@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod assumptions;
+mod client_timeout;
 mod lasting;
 mod logs;
 

@@ -6,7 +6,7 @@ use engine::protocols::client::fresh_value;
 use engine::sim::{Cx, Micros, NodeId};
 
 /// The largest number of requests that wait in a client.
-const QUEUE_MAX: usize = 8;
+pub const QUEUE_MAX: usize = 8;
 
 /// A client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

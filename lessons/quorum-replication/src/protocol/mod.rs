@@ -79,7 +79,7 @@ mod spare;
 #[cfg(test)]
 mod tests;
 
-pub use client::{Client, Waiting};
+pub use client::{Client, QUEUE_MAX, Waiting};
 pub use coordinator::{Phase, Running};
 pub use epochs::Epoch;
 pub use keys::{Asked, KEYS_MAX};

@@ -1,6 +1,7 @@
 //! The tests that every lesson passes, and those of this one.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod client_timeout;
 mod editions;
 mod experiments;
 mod fuzz;
