@@ -9,7 +9,7 @@ use super::Ch;
 use super::census::{Census, Change, Count, KEYS, PARTS, Part};
 use super::idea::{self, is_idea, turns};
 use super::outlook::stored;
-use super::properties::{ring_now, ring_of};
+use super::properties::ring_now;
 use super::story::STORY_KEY;
 use super::story::ranges::neighbours;
 use super::view::{CENTRE, FOLLOWED, tint};
@@ -295,7 +295,7 @@ fn close_up(world: &World<Ch>, change: &Change, lang: Lang) -> Option<Vec<Mark>>
     if !is_relevant || !goes_clockwise(config) {
         return None;
     }
-    let ring = ring_of(config, &change.now);
+    let ring = config.ring(&change.now);
     let next = ring.walk(key_hash(&STORY_KEY.to_string())).take(POINTS);
     let next: Vec<NodeId> = next.map(|node| change.now[node as usize]).collect();
     let next_owner = next.iter().position(|id| Some(*id) != leaver)?;
@@ -379,7 +379,7 @@ fn ticks(config: &Ch, members: &[NodeId], only: Option<NodeId>) -> Vec<Mark> {
     if !matches!(config.scheme_used(), Scheme::Ring | Scheme::Bounded) {
         return Vec::new();
     }
-    let ring = ring_of(config, members);
+    let ring = config.ring(members);
     let mut at = vec![Vec::new(); members.len()];
     for point in ring.points() {
         at[point.node as usize].push(turns(point.at));

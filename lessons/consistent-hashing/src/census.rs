@@ -3,8 +3,8 @@
 
 use super::Ch;
 use super::properties::ring_now;
+use crate::protocol::Variant;
 use crate::protocol::placement::{Scheme, Settings, key_hash};
-use crate::protocol::{Variant, node_label};
 use engine::protocols::variants::Variants;
 use engine::sim::{NodeId, World, sort_few};
 use std::cell::{OnceCell, RefCell};
@@ -74,13 +74,15 @@ type Owners = Rc<[u8]>;
 struct Layout {
     scheme: Scheme,
     settings: Settings,
+    salt: u16,
     variants: Variants<Variant>,
     members: Vec<NodeId>,
 }
 
 impl Layout {
     fn new(config: &Ch, scheme: Scheme, members: &[NodeId]) -> Self {
-        Self { scheme, settings: config.settings_used(), variants: config.variants, members: members.to_vec() }
+        let (settings, salt) = (config.settings_used(), config.salt);
+        Self { scheme, settings, salt, variants: config.variants, members: members.to_vec() }
     }
 }
 
@@ -152,9 +154,7 @@ impl Census {
 
     fn owners(&self, config: &Ch, scheme: Scheme, members: &[NodeId]) -> Owners {
         recall(&self.0.owners, Layout::new(config, scheme, members), || {
-            let names: Vec<String> = members.iter().map(|id| node_label(*id)).collect();
-            let names: Vec<&str> = names.iter().map(String::as_str).collect();
-            let owners = config.placement(scheme, &names).assign(self.hashes()).into_iter();
+            let owners = config.placement(scheme, members).assign(self.hashes()).into_iter();
             // There are at most ten nodes.
             owners.map(|node| u8::try_from(node).unwrap_or(0)).collect()
         })
@@ -263,6 +263,7 @@ mod tests {
         let mut known = vec![of(Census::default(), &config, &change_of_five)];
         for (config, change) in [
             (Ch::new(5), change(5, 4)),
+            (Ch { salt: 1, ..Ch::new(5) }, change(5, 6)),
             (with(Settings { vnodes: 2, ..config.settings }), change(5, 6)),
             (with(Settings { table: 101, ..config.settings }), change(5, 6)),
         ] {

@@ -6,7 +6,7 @@
 use super::Ch;
 use super::backdrop::{circled, headline, in_the_middle, label, last_change, moved};
 use super::census::Change;
-use super::properties::{ring_now, ring_of};
+use super::properties::ring_now;
 use super::story::idea::WALKING_KEY;
 use super::view::{CENTRE, NODES_OUT, tint};
 use crate::protocol::placement::{Scheme, key_hash};
@@ -83,13 +83,13 @@ pub fn turns(hash: u64) -> f64 {
 
 /// The angle of the one point of a node.
 pub fn point(config: &Ch, id: NodeId) -> f64 {
-    let ring = ring_of(config, &[id]);
+    let ring = config.ring(&[id]);
     ring.points().next().map_or(0.0, |point| turns(point.at))
 }
 
 /// The arcs that these members own, clockwise, as start angle, end angle and owner. An arc ends at its owner's point.
 pub fn arcs(config: &Ch, members: &[NodeId]) -> Vec<(f64, f64, NodeId)> {
-    let ring = ring_of(config, members);
+    let ring = config.ring(members);
     let points = ring.points();
     let points = points.map(|point| (turns(point.at), members[point.node as usize]));
     let points: Vec<(f64, NodeId)> = points.collect();
@@ -133,7 +133,7 @@ pub fn shares(world: &World<Ch>) -> Vec<(NodeId, u32)> {
     let config = world.protocol();
     let ring = ring_now(world).filter(|_| config.scheme_used() == Scheme::Ring);
     let members = ring.map_or(&[][..], |ring| &ring.members.nodes);
-    let shares = ring_of(config, members).shares_ppm();
+    let shares = config.ring(members).shares_ppm();
     let percent = shares.into_iter().map(|ppm| (ppm + 5_000) / 10_000);
     members.iter().copied().zip(percent).collect()
 }
@@ -257,7 +257,7 @@ mod tests {
     fn a_key_walks_to_the_point_of_its_owner() {
         let config = system(Ch::new(3));
         let members: Vec<NodeId> = config.storage_ids().collect();
-        let ring = ring_of(&config, &members);
+        let ring = config.ring(&members);
         let arcs = arcs(&config, &members);
         for key in 0..200 {
             let hash = key_hash(&format!("k{key}"));

@@ -19,6 +19,7 @@ pub mod protocol;
 mod ranges;
 mod rows;
 mod setup;
+pub mod shares;
 mod story;
 mod tasks;
 mod tolerance;

@@ -42,8 +42,7 @@ impl Point {
         if config.scheme_used() != Scheme::Ring || nodes.len() * config.settings_used().vnodes as usize > count_max {
             return None;
         }
-        let names = Vec::from_iter(nodes.iter().copied().map(node_label));
-        let ring = config.ring(&Vec::from_iter(names.iter().map(String::as_str)));
+        let ring = config.ring(nodes);
         let points = Vec::from_iter(ring.points().map(|point| {
             let id = nodes[point.node as usize];
             Self { node: node_label(id), position: position(point.at), id }

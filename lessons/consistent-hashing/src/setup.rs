@@ -75,7 +75,7 @@ built! {
 
 /// The lesson's parameters.
 #[rustfmt::skip]
-pub static PARAMS: [Param; 12] = [
+pub static PARAMS: [Param; 13] = [
     param!("nodes", 3..=8, default: 5,
         label: ("Storage nodes", "存储节点数"),
         help: ("Members of the ring at the start; two more stand by.", "一开始在环中的节点数，另有两个备用节点。")),
@@ -134,6 +134,12 @@ pub static PARAMS: [Param; 12] = [
         default: "usual",
         label: ("Story", "故事"),
         help: ("Chooses the cards and the questions. The system is the same.", "只决定卡片和问题，系统不变。")),
+    param!("ring", 0..=65_535, default: 0,
+        label: ("Ring number", "环的编号"),
+        help: (
+            "It is hashed with the nodes' names, so each number gives other points.",
+            "与节点的名字一起哈希，所以编号不同，点的位置就不同。",
+        )),
 ];
 
 /// The setting that selects the first part. It is a separate value, so that links that predate this part keep their
@@ -205,6 +211,7 @@ impl Lesson for HashingLesson {
             replicas: chosen.count("replicas"),
             scheme: if has(params, RANGE) { Scheme::KeyRange } else { chosen.place("scheme", &Scheme::BY_HASH) },
             settings,
+            salt: chosen.count("ring"),
             ..base
         }
     }
@@ -221,7 +228,7 @@ impl Lesson for HashingLesson {
         match key {
             _ if !has(params, IDEA) => true,
             "variant" => value <= Variant::Modulo as i64,
-            "nodes" | "vnodes" | "replicas" | "load_percent" | "clients" | "story" => false,
+            "nodes" | "vnodes" | "replicas" | "load_percent" | "clients" | "story" | "ring" => false,
             _ => true,
         }
     }

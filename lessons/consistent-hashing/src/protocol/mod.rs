@@ -133,6 +133,8 @@ pub struct ConsistentHashing {
     pub scheme: Scheme,
     /// The scheme's settings.
     pub settings: Settings,
+    /// Unless it is zero, it is hashed with the nodes' names, so that the same nodes form another ring.
+    pub salt: u16,
     /// How often the keeper pings.
     pub heartbeat: Micros,
     /// A node is left out of the ring when this many pings in a row have been due since it last answered:
@@ -170,6 +172,7 @@ impl ConsistentHashing {
                 // Maglev's paper wants a hundred entries a node; there are no more than ten.
                 table: 1_009,
             },
+            salt: 0,
             heartbeat: Micros::from_ms(400),
             silent_max: 4,
             attempt_timeout: Micros::from_ms(150),
@@ -193,9 +196,20 @@ impl ConsistentHashing {
         }
     }
 
+    /// The names that are hashed for these nodes.
+    fn hashed_names(&self, nodes: &[NodeId]) -> Vec<String> {
+        let name = |id: &NodeId| match self.salt {
+            0 => node_label(*id),
+            salt => format!("{}/{salt}", node_label(*id)),
+        };
+        nodes.iter().map(name).collect()
+    }
+
     /// The ring of these nodes.
-    pub fn ring(&self, names: &[&str]) -> Ring {
-        let ring = Ring::new(names, self.settings_used().vnodes);
+    pub fn ring(&self, nodes: &[NodeId]) -> Ring {
+        let names = self.hashed_names(nodes);
+        let names: Vec<&str> = names.iter().map(String::as_str).collect();
+        let ring = Ring::new(&names, self.settings_used().vnodes);
         match self.variants.has(Variant::LastNode) {
             true => ring.searched_to_its_end(),
             false => ring,
@@ -203,13 +217,17 @@ impl ConsistentHashing {
     }
 
     /// How a scheme places keys on these nodes.
-    pub fn placement(&self, scheme: Scheme, names: &[&str]) -> Placement {
+    pub fn placement(&self, scheme: Scheme, nodes: &[NodeId]) -> Placement {
         let settings = self.settings_used();
         match scheme {
-            Scheme::Ring => Placement::Ring(self.ring(names)),
-            Scheme::Bounded => Placement::Bounded(self.ring(names), settings.load_percent),
-            scheme => Placement::new(scheme, names, settings)
-                .expect("the configuration has a prime table with room for its nodes"),
+            Scheme::Ring => Placement::Ring(self.ring(nodes)),
+            Scheme::Bounded => Placement::Bounded(self.ring(nodes), settings.load_percent),
+            scheme => {
+                let names = self.hashed_names(nodes);
+                let names: Vec<&str> = names.iter().map(String::as_str).collect();
+                Placement::new(scheme, &names, settings)
+                    .expect("the configuration has a prime table with room for its nodes")
+            }
         }
     }
 

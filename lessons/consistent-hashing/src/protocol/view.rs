@@ -83,9 +83,7 @@ impl View {
 
 /// For each key in turn, the `count` nodes to which its hash leads.
 fn replicas_by_hash(config: &ConsistentHashing, members: &[NodeId], count: usize) -> Vec<NodeId> {
-    let names: Vec<String> = members.iter().map(|id| node_label(*id)).collect();
-    let names: Vec<&str> = names.iter().map(String::as_str).collect();
-    let placement = config.placement(config.scheme_used(), &names);
+    let placement = config.placement(config.scheme_used(), members);
     let hashes: Vec<u64> = config.key_ids().map(|key| key_hash(&key.to_string())).collect();
     let distinct = !config.variants.has(Variant::SameMachine);
     let mut stored_by = Vec::with_capacity(hashes.len() * count);

@@ -7,6 +7,7 @@ mod late;
 mod placement;
 mod practice;
 mod repeats;
+mod rings;
 mod stories;
 mod wipes;
 
