@@ -104,7 +104,12 @@ fn play_variation(attempt: &mut Attempt, presses: &[String], seed: u64) -> Vec<S
         }
         press(attempt, planned);
     }
-    (0..6).for_each(|_| press(attempt, "go"));
+    // A press that finds no event changes nothing, so the next one would only search the same time again.
+    for _ in 0..6 {
+        if attempt.is_solved() || attempt.go_on().is_none() {
+            break;
+        }
+    }
     acts
 }
 
