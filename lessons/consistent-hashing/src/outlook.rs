@@ -16,11 +16,15 @@ pub fn has(world: &World<Ch>, id: NodeId, key: Key) -> bool {
     world.slots()[id.index()].disk.item(key).is_some()
 }
 
+/// Whether a key is on any disk. The numbers beyond the last key are those of receipts.
+pub fn is_stored(world: &World<Ch>, key: Key) -> bool {
+    let config = world.protocol();
+    key.0 < config.keys && config.storage_ids().any(|id| has(world, id, key))
+}
+
 /// The keys that are on any disk.
 pub fn stored(world: &World<Ch>) -> Vec<Key> {
-    let config = world.protocol();
-    let is_stored = |key: &Key| config.storage_ids().any(|id| has(world, id, *key));
-    config.key_ids().filter(is_stored).collect()
+    world.protocol().key_ids().filter(|key| is_stored(world, *key)).collect()
 }
 
 /// The routers that reach a client and a storage node, each with the latest ring that it knows or can learn.

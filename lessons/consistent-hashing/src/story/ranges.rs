@@ -7,7 +7,7 @@ use super::{
     Card, Script, all_members, client_asks, is_idea_story, is_idle, is_known_to_all, latest_write, member_ids,
     unsettled,
 };
-use crate::outlook::{has, stored};
+use crate::outlook::{has, is_stored, stored};
 use crate::properties::ring_now;
 use crate::protocol::{Key, Message, Node, Note, Op, Reply, Request};
 use crate::ranges::{in_ranges, on_ring, owned};
@@ -105,8 +105,7 @@ fn each(keys: &Keys) -> impl Iterator<Item = Key> + use<> {
 
 /// Whether these keys are stored, and no request is on its way any more.
 fn are_stored(world: &World<Ch>, keys: &Keys) -> bool {
-    let stored = stored(world);
-    is_idle(world) && each(keys).all(|key| stored.contains(&key))
+    is_idle(world) && each(keys).all(|key| is_stored(world, key))
 }
 
 /// The nodes that store any of these keys.
@@ -122,8 +121,8 @@ fn requested(world: &World<Ch>) -> impl Iterator<Item = Op> {
 
 /// The lowest key that is neither stored nor about to be.
 pub fn next_key(world: &World<Ch>) -> Option<Key> {
-    let (stored, mut keys) = (stored(world), world.protocol().key_ids());
-    keys.find(|key| !stored.contains(key) && !requested(world).any(|op| matches!(op, Op::Put(it, _) if it == *key)))
+    let is_requested = |key: Key| requested(world).any(|op| matches!(op, Op::Put(it, _) if it == key));
+    world.protocol().key_ids().find(|key| !is_stored(world, *key) && !is_requested(*key))
 }
 
 fn write_up_to(world: &World<Ch>, last: Key) -> Option<Input> {
