@@ -8,6 +8,7 @@
 //! [Karger et al]: https://doi.org/10.1145/258533.258660
 
 use super::hash::key_hash;
+use engine::sim::sort_few;
 
 /// A node's point on the circle of 2^64 positions.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -46,7 +47,7 @@ impl Ring {
                 points.push((at, *name, node));
             }
         }
-        points.sort_unstable();
+        sort_clockwise(&mut points);
         points.dedup_by_key(|point| point.0);
         Self {
             at: points.iter().map(|point| point.0).collect(),
@@ -112,6 +113,28 @@ impl Ring {
         }
         owned.into_iter().map(ppm).collect()
     }
+}
+
+/// A bucket sort of (place, name, node). Hashes are spread evenly, so it takes linear time. That matters because every
+/// node of a run builds each ring for itself.
+fn sort_clockwise(points: &mut [(u64, &str, u32)]) {
+    let count = points.len();
+    let bucket = |at: u64| (((at >> 32) * count as u64) >> 32) as usize;
+    let mut ends = vec![0; count];
+    for point in points.iter() {
+        ends[bucket(point.0)] += 1;
+    }
+    for index in 1..count {
+        ends[index] += ends[index - 1];
+    }
+    let unsorted = points.to_vec();
+    for point in unsorted {
+        let end = &mut ends[bucket(point.0)];
+        *end -= 1;
+        points[*end] = point;
+    }
+    // Only the few points of one bucket can still be out of order.
+    sort_few(points);
 }
 
 /// A part of the circle, in parts of a million.
