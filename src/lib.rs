@@ -25,6 +25,7 @@ mod quizzes;
 #[allow(missing_docs)]
 pub mod strings;
 pub mod ui;
+pub mod what_if;
 
 pub use engine::{checks, explore, i18n, sim};
 pub use homework;

@@ -74,14 +74,18 @@ impl Fault {
 impl Side {
     /// Its settings; `None` when the lesson does not take them.
     pub fn params(&self, specs: &[Param]) -> Option<Params> {
-        let mut params = Params::defaults(specs);
-        for pair in self.settings.split_whitespace() {
-            let (key, word) = pair.split_once('=')?;
-            let spec = specs.iter().find(|spec| spec.key == key)?;
-            params = params.with(specs, key, spec.parse(word)?).ok()?;
-        }
-        Some(params)
+        read_settings(specs, self.settings).ok()
     }
+}
+
+/// Reads `KEY=VALUE` pairs that are parted by spaces. The error is the first pair that the lesson does not take.
+pub(crate) fn read_settings<'a>(specs: &[Param], settings: &'a str) -> Result<Params, &'a str> {
+    let with = |params: Params, pair: &str| {
+        let (key, word) = pair.split_once('=')?;
+        let spec = specs.iter().find(|spec| spec.key == key)?;
+        params.with(specs, key, spec.parse(word)?).ok()
+    };
+    settings.split_whitespace().try_fold(Params::defaults(specs), |params, pair| with(params, pair).ok_or(pair))
 }
 
 /// Runs that can be begun side by side.

@@ -13,6 +13,7 @@ mod run_names;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(crate) mod search;
 
+pub(crate) use compare::read_settings;
 pub use compare::{Compared, Comparison, Find, Side, longest_unserved};
 pub use comparisons::COMPARISONS;
 pub use famous::{FAMOUS, Famous};

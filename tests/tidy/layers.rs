@@ -9,7 +9,7 @@ use super::session::SESSION;
 use super::source::{Source, closing, is_word, words};
 
 /// Each folder, with the folders that it may import from.
-const MAY_NAME: [(&str, &[&str]); 16] = [
+const MAY_NAME: [(&str, &[&str]); 17] = [
     ("sim", &[]),
     ("i18n", &[]),
     ("scene", &["sim"]),
@@ -24,6 +24,7 @@ const MAY_NAME: [(&str, &[&str]); 16] = [
     ("homework", &["sim", "session", "lessons", "i18n"]),
     ("histories", &["checks", "session", "strings", "i18n"]),
     ("strings", &["sim", "checks", "session", "i18n"]),
+    ("what_if", &["sim", "protocols", "checks", "session", "lessons", "homework", "i18n"]),
     ("ui", BELOW_UI_AND_CLI),
     ("cli", BELOW_UI_AND_CLI),
 ];
@@ -36,6 +37,7 @@ const BELOW_UI_AND_CLI: &[&str] = &[
     "lessons",
     "homework",
     "histories",
+    "what_if",
     "strings",
     "board",
     "scene",

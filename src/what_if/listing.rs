@@ -1,0 +1,54 @@
+//! The questions' names. Other pages link to a question through this list, which holds none of its code.
+
+use crate::i18n::Text;
+
+/// The address of *What if*. That of each question begins with it.
+pub const ADDRESS: &str = "#/what-if";
+
+/// A question, as a link to it needs it.
+#[derive(Debug)]
+pub struct Listed {
+    /// Its name in addresses and on the command line.
+    pub id: &'static str,
+    /// The question in words.
+    pub title: Text,
+    /// The lessons that it runs, and that lead to it.
+    pub lessons: &'static [&'static str],
+}
+
+impl Listed {
+    /// The address of its default table.
+    pub fn hash(&self) -> String {
+        format!("{ADDRESS}/{}", self.id)
+    }
+}
+
+pub(super) static RETRY: Listed =
+    Listed { id: "retry", title: Text::new("Which retry policy?", "选哪种重试策略？"), lessons: &["retry"] };
+pub(super) static RAFT_SITES: Listed = Listed {
+    id: "raft-sites",
+    title: Text::new("Where do Raft’s servers go?", "Raft 的服务器放在哪里？"),
+    lessons: &["raft"],
+};
+pub(super) static RAFT_TIMEOUT: Listed =
+    Listed {
+        id: "raft-timeout", title: Text::new("Which election timeout?", "选举超时设多长？"), lessons: &["raft"]
+    };
+pub(super) static QUORUMS: Listed = Listed {
+    id: "quorums",
+    title: Text::new("Which N, R and W?", "N、R、W 怎么选？"),
+    lessons: &["quorum-replication"],
+};
+pub(super) static ALGORITHMS: Listed = Listed {
+    id: "algorithms",
+    title: Text::new("Which replication algorithm?", "选哪种复制算法？"),
+    lessons: &["primary-backup", "quorum-replication", "raft", "paxos"],
+};
+pub(super) static HASHING: Listed = Listed {
+    id: "hashing",
+    title: Text::new("How should keys be placed?", "键该怎样分配到节点？"),
+    lessons: &["consistent-hashing"],
+};
+
+/// All questions, in the order of the menu.
+pub static LISTED: [&Listed; 6] = [&RETRY, &RAFT_SITES, &RAFT_TIMEOUT, &QUORUMS, &ALGORITHMS, &HASHING];

@@ -1,0 +1,267 @@
+//! Which retry policy? Many clients call one service that has a slow tail and a queue.
+
+use crate::i18n::{Lang, Text, say, text};
+use crate::protocols::retry::{OPS_MAX, SERVICE};
+use crate::sim::Micros;
+use crate::what_if::listing::RETRY;
+use crate::what_if::units::both;
+use crate::what_if::{Case, Clients, Count, Incident, Plan, Question, RowName, Script, Shows, Theory, Values};
+use crate::what_if::{set_time, time};
+use kit::param;
+
+const TAIL_PERCENT: u64 = 5;
+/// The stage draws twenty clients well. The lesson takes ten times as many.
+const CLIENTS: (u64, u64) = (20, 200);
+/// With five trials, this is enough for a 99th percentile.
+const REQUESTS: u64 = 300;
+/// The longest backoff: the most that the lesson takes.
+const BACKOFF_MAX_MS: u64 = 60_000;
+
+#[rustfmt::skip]
+pub(super) static QUESTION: Question = Question {
+    listed: &RETRY,
+    numbers: &[
+        param!("call_ms", 5..=5_000 "ms", default: 80,
+            label: ("Time of a call", "一次调用的耗时"),
+            help: ("How long a worker needs for most calls.", "工作线程处理大多数调用所需的时间。")),
+        param!("slow_ms", 5..=30_000 "ms", default: 400,
+            label: ("Time of a slow call", "慢调用的耗时"),
+            help: ("One call in twenty takes about this long.", "每二十次调用中有一次大约需要这么久。")),
+        param!("busy", 5..=95 "%", default: 60,
+            label: ("How busy the service is", "服务的繁忙程度"),
+            help: ("The share of the workers’ time that first attempts need.", "首次尝试占用工作线程时间的比例。")),
+        param!("queue", 0..=500, default: 200,
+            label: ("Length of the queue", "队列长度"),
+            help: ("The service turns further calls away.", "再多的调用会被服务拒绝。")),
+        param!("wait_ms", 50..=60_000 "ms", default: 2_000,
+            label: ("How long users wait", "用户愿意等待的时间"),
+            help: ("A later answer counts as a failure.", "更晚的答复算作失败。")),
+        param!("loss", 0..=50 "%", default: 5,
+            label: ("Messages lost", "消息丢失率"),
+            help: ("Calls and answers are lost alike.", "调用和答复同样会丢失。")),
+        param!("freeze_ms", 10..=30_000 "ms", default: 1_000,
+            label: ("Length of the freeze", "卡顿时长"),
+            help: ("The runs spread it from 0.6 to 1.4 times this.", "各次运行取它的 0.6 到 1.4 倍。")),
+        param!("workers", 1..=64, default: 8,
+            label: ("Workers", "工作线程数"),
+            help: ("So many calls are served at once.", "同时处理这么多个调用。")),
+    ],
+    sentence: Text::new(
+        "A call takes {call_ms}, and 1 in 20 takes {slow_ms}. The service is {busy} busy, and queues {queue} calls.",
+        "一次调用耗时 {call_ms}，每 20 次中有 1 次耗时 {slow_ms}。服务的繁忙程度是 {busy}，队列能容纳 {queue} 个调用。",
+    ),
+    corner: Text::new("Requests served within {wait_ms}", "在 {wait_ms} 内得到处理的请求"),
+    options: &[
+        param!("timeout_ms", 5..=30_000 "ms", default: 1_000,
+            label: ("Timeout", "超时"),
+            help: ("How long a client waits for each attempt.", "客户端为每次尝试等待多久。")),
+        param!("attempts", 1..=10, default: 3,
+            label: ("Attempts", "尝试次数"),
+            help: ("Three attempts are two retries.", "尝试三次就是重试两次。")),
+        param!("backoff_ms", 1..=10_000 "ms", default: 200,
+            label: ("Backoff", "退避"),
+            help: ("The longest wait before the first retry. It then doubles.", "第一次重试前最多等待多久，之后逐次加倍。")),
+        param!("budget", 0..=100 "%", default: 0,
+            label: ("Retry budget", "重试预算"),
+            help: (
+                "A client stops retrying while its failures exceed this share of its successes. 0 is no limit.",
+                "失败数超过成功数的这个比例时，客户端停止重试。0 表示不限。",
+            )),
+    ],
+    rows: &["1000,1", "300,3,200", "300,3,1000", "1000,3,200"],
+    name,
+    objection,
+    incidents: &[
+        Incident { id: "normal", title: Text::new("Normal day", "平常"), shows: Shows::Slow },
+        Incident { id: "loss", title: Text::new("{loss} of messages lost", "丢失 {loss} 的消息"), shows: Shows::Slow },
+        Incident {
+            id: "freeze",
+            title: Text::new("Service freezes for about {freeze_ms}", "服务卡顿约 {freeze_ms}"),
+            shows: Shows::Slow,
+        },
+    ],
+    trials: 5,
+    plan,
+    count: Count::Requests,
+    theory,
+    is_ranked: true,
+    assumptions: &[
+        Text::new(
+            "Clients send requests by the clock, whether or not earlier ones were answered. There are twenty, or more if the \
+             traffic needs them. Their traffic has no peaks. A message takes 1 ms.",
+            "客户端按时间发出请求，不管之前的请求是否得到了答复。客户端有二十个，流量大时会更多。流量没有高峰。每条消息耗时 1 ms。",
+        ),
+        Text::new(
+            "The service finishes every call that it has queued, even if the client has given up. While it is frozen, \
+             calls wait for it.",
+            "服务会处理完队列里的每个调用，即使客户端已经放弃。服务卡顿期间，调用会一直等着。",
+        ),
+        Text::new(
+            "A client accepts a late answer to an earlier attempt, and stops trying when its user stops waiting. Waits \
+             have full jitter. There is no circuit breaker and no fallback. Idempotency keys make retries safe.",
+            "客户端会接受之前某次尝试迟到的答复；用户不再等待时，它就停止尝试。等待时间带完全抖动。没有断路器，也没有降级。幂等键保证重试是安全的。",
+        ),
+        Text::new(
+            "The retry budget is gRPC’s. Each client has a reserve of five failures before it applies.",
+            "重试预算采用 gRPC 的做法。每个客户端有五次失败的余量，用完后预算才起作用。",
+        ),
+        Text::new(
+            "The share after a freeze depends on how long one counts. A run counts from the start of the freeze, for \
+             twice the time that the service needs to catch up if nobody retries, and for at least 300 requests. Each \
+             cell’s run states that time.",
+            "卡顿之后的比例取决于统计多久。统计从卡顿开始算起，时长是无人重试时服务处理完积压所需时间的两倍，且至少包含 300 个请求。每一格的运行都会注明这个时长。",
+        ),
+    ],
+};
+
+fn name(row: &Values, lang: Lang) -> RowName {
+    let (timeout, backoff) = (set_time(row.get("timeout_ms")), set_time(row.get("backoff_ms")));
+    let detail = match (row.get("attempts"), row.get("budget")) {
+        (1, _) => say!(lang, "no retry", "不重试"),
+        (attempts, 0) => say!(lang, "{attempts} attempts, backoff {backoff}", "尝试 {attempts} 次，退避 {backoff}"),
+        (attempts, budget) => say!(
+            lang,
+            "{attempts} attempts, backoff {backoff}, budget {budget} %",
+            "尝试 {attempts} 次，退避 {backoff}，预算 {budget}%"
+        ),
+    };
+    RowName {
+        title: say!(lang, "Timeout {timeout}", "超时 {timeout}"),
+        phrase: say!(lang, "a timeout of {timeout}, with {detail}", "超时 {timeout}，{detail}"),
+        detail,
+    }
+}
+
+fn objection(numbers: &Values, _: &Values) -> Option<Text> {
+    if numbers.get("slow_ms") < numbers.get("call_ms") {
+        return Some(Text::new("A slow call cannot be faster than a usual one.", "慢调用不能比平常的调用还快。"));
+    }
+    None
+}
+
+/// The service and its traffic.
+struct Traffic {
+    /// The mean time of a call, with the slow ones.
+    call: Micros,
+    /// The mean time between two requests.
+    gap: Micros,
+}
+
+impl Traffic {
+    fn of(numbers: &Values) -> Self {
+        let (usual, slow) = (numbers.ms("call_ms"), numbers.ms("slow_ms"));
+        let call = Micros(usual.0 + (slow - usual).0 * TAIL_PERCENT / 100);
+        Self { call, gap: Micros(100 * call.0 / (numbers.number("workers") * numbers.number("busy"))) }
+    }
+
+    /// The lesson's settings for it. `lifetime` is the longest that a request stays open.
+    fn settings(&self, lifetime: Micros) -> String {
+        // On average, each client stays a quarter below its limit of open requests. It asks at least once a minute,
+        // and so seldom that whole milliseconds are exact enough.
+        let period_min = (4 * lifetime.0 / (3 * OPS_MAX as u64)).max(50_000);
+        let clients = period_min.div_ceil(self.gap.0).clamp(CLIENTS.0, CLIENTS.1).min(60_000_000 / self.gap.0).max(1);
+        format!("clients={clients} ask_every_ms={}", (clients * self.gap.0 + 500) / 1000)
+    }
+
+    /// How long requests are counted after a freeze begins. Without retries, the service would have caught up after
+    /// half of that, so a row that still fails in the last quarter has kept it overloaded.
+    fn window_after_freeze(&self, numbers: &Values) -> Micros {
+        let longest = numbers.ms("freeze_ms").0 * 7 / 5;
+        let backlog = longest.min(numbers.number("queue") * self.gap.0);
+        let busy = numbers.number("busy");
+        let caught_up = longest + backlog * busy / (100 - busy);
+        Micros(2 * caught_up)
+    }
+}
+
+/// The longest that a request stays open: until its attempts are used up, or its user stops waiting.
+fn lifetime(Case { numbers, row, .. }: &Case) -> Micros {
+    let attempts = row.number("attempts");
+    let backoffs = (0..attempts - 1).map(|retry| (row.number("backoff_ms") << retry).min(BACKOFF_MAX_MS));
+    Micros::from_ms(attempts * row.number("timeout_ms") + backoffs.sum::<u64>()).min(numbers.ms("wait_ms"))
+}
+
+fn settings(case: &Case, traffic: &Traffic) -> String {
+    let Case { numbers, row, .. } = case;
+    let budget = match row.get("budget") {
+        0 => "budget=none".to_owned(),
+        percent => format!("budget=tokens budget_percent={percent}"),
+    };
+    let [workers, queue, call_ms, slow_ms, wait_ms] =
+        ["workers", "queue", "call_ms", "slow_ms", "wait_ms"].map(|key| numbers.number(key));
+    let [timeout_ms, attempts, backoff_ms] = ["timeout_ms", "attempts", "backoff_ms"].map(|key| row.number(key));
+    let (clients, tail_ms) = (traffic.settings(lifetime(case)), slow_ms.saturating_sub(call_ms));
+    format!(
+        "{clients} workers={workers} queue={queue} service_ms={call_ms} tail_percent={TAIL_PERCENT} tail_ms={tail_ms} \
+         latency_ms=1 deadline_ms={wait_ms} timeout_ms={timeout_ms} attempts={attempts} base_ms={backoff_ms} \
+         cap_ms={BACKOFF_MAX_MS} {budget} breaker=none backup=off cache=off"
+    )
+}
+
+fn plan(case: &Case) -> Plan {
+    let (traffic, lifetime) = (Traffic::of(case.numbers), lifetime(case));
+    // Requests are counted once the queue is as full as usual, and retries have joined the traffic.
+    let settled = Micros(10 * traffic.call.0);
+    let from = settled + lifetime;
+    let mut window = Micros(REQUESTS * traffic.gap.0);
+    let mut script = Script::default();
+    let incident = match case.incident {
+        "loss" => {
+            let loss = case.numbers.get("loss");
+            script.add(settled, format!("loss all {loss}%"));
+            text!("The network loses {loss} % of all messages.", "网络丢失 {loss}% 的消息。")
+        }
+        "freeze" => {
+            let freeze = case.numbers.ms("freeze_ms");
+            let length = case.spread(Micros(freeze.0 / 2), Micros(freeze.0 * 3 / 2));
+            script.add(from, "pause S");
+            script.add(from + length, "resume S");
+            window = window.max(traffic.window_after_freeze(case.numbers));
+            let length = time(length);
+            text!("In this run, the service freezes for {length}.", "在这次运行中，服务卡顿了 {length}。")
+        }
+        _ => Text::new("Nothing goes wrong, but some calls are slow.", "没有故障，只是有些调用比较慢。"),
+    };
+    let span = time(window);
+    Plan {
+        lesson: "retry",
+        settings: settings(case, &traffic),
+        script,
+        clients: Clients::Automatic { service: SERVICE, open_max: OPS_MAX },
+        from,
+        until: from + window,
+        patience: lifetime,
+        watch_from: from - traffic.call,
+        caption: both(|lang| {
+            say!(lang, "{} Requests are counted for {span}.", "{}统计的是 {span} 内的请求。", incident.get(lang))
+        }),
+        sites: Vec::new(),
+    }
+}
+
+/// Under loss, 1 − pⁿ. There is none where something other than loss decides: a budget, a timeout shorter than a
+/// call, or retries that overload the service.
+fn theory(case: &Case) -> Option<Theory> {
+    let Case { numbers, row, incident, .. } = case;
+    let [call_ms, wait_ms, busy, loss] = ["call_ms", "wait_ms", "busy", "loss"].map(|key| numbers.number(key));
+    let timeout_ms = row.number("timeout_ms");
+    if *incident != "loss" || row.get("budget") > 0 || call_ms >= timeout_ms.min(wait_ms) {
+        return None;
+    }
+    let attempts = row.number("attempts").min((wait_ms - call_ms).div_ceil(timeout_ms));
+    let arrives = 1.0 - loss as f64 / 100.0;
+    let attempt_fails = 1.0 - arrives * arrives;
+    let value = 1.0 - attempt_fails.powi(attempts as i32);
+    // A request makes `value / arrives²` attempts, and a share `arrives` of them reaches the service.
+    if busy as f64 * value / arrives >= 100.0 {
+        return None;
+    }
+    let reason = text!(
+        "An attempt fails if its call or its answer is lost. The number of attempts that fit into the user’s wait is \
+         {attempts}. This is the best case: slow calls, the queue and the backoff can only lower it, and by far if \
+         retries overload the service.",
+        "调用或答复丢失，这次尝试就失败。用户等待期间最多来得及尝试 {attempts} 次。这是最好的情况：慢调用、排队和退避只会使它降低；\
+         如果重试使服务过载，还会低得多。"
+    );
+    Some(Theory { value, reason })
+}
