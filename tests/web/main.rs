@@ -15,5 +15,7 @@ mod recorded;
 mod replay;
 mod shell;
 mod stage;
+#[path = "../it/what_if/random.rs"]
+mod what_if_random;
 
 wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);

@@ -1,0 +1,199 @@
+//! What cells and the sentence say, for trials whose figures are made up here.
+
+use super::common::{face, place, safest_rows, table};
+use netsplit::i18n::{Lang, Text};
+use netsplit::sim::Micros;
+use netsplit::what_if::{
+    Counted, Fate, Kind, Place, Ratio, Request, Results, Safest, Tone, Trial, Unmeasured, percent, time,
+};
+
+/// So many requests with this fate. All but failed ones take 80 ms.
+fn requests(count: usize, fate: Fate) -> Vec<Request> {
+    let took = (fate != Fate::Failed).then_some(Micros::from_ms(80));
+    vec![Request { kind: Kind::Reload, is_late_in_run: false, took, fate }; count]
+}
+
+/// A thousand requests, of which so many are served, and the others fail.
+fn serving(served: usize) -> Vec<Request> {
+    [requests(served, Fate::Served), requests(1000 - served, Fate::Failed)].concat()
+}
+
+fn trial(number: u8, counted: Counted) -> Trial {
+    Trial { number, lesson: "retry".to_owned(), link: format!("link{number}"), steps: 7, counted }
+}
+
+/// A table of `retry` whose rows have the timeouts 1 s, 2 s and so on. `freeze` gives the requests of a row's trial in
+/// that incident. In the others, all are served.
+fn made_up(rows: usize, freeze: impl Fn(usize, usize) -> Vec<Request>) -> Results {
+    let query: Vec<String> = (1..=rows).map(|row| format!("row={row}000,1")).collect();
+    let mut results = Results::new(table(&format!("retry?{}", query.join("&"))));
+    for (place, number) in results.wanted() {
+        let each = if place.incident == 2 { freeze(place.row, number.into()) } else { serving(1000) };
+        results.take(place, number, Ok(trial(number, Counted::Requests { each, messages: 9, calls: Some(1) })));
+    }
+    results
+}
+
+/// For each row, how many of a thousand its five trials serve.
+fn rows_serving(rows: &[[usize; 5]]) -> Results {
+    made_up(rows.len(), |row, trial| serving(rows[row][trial]))
+}
+
+fn small_line(results: &Results) -> Option<String> {
+    face(results, 0, "freeze").small
+}
+
+fn sentence(results: &Results) -> String {
+    let sentence = results.sentence(Lang::En).unwrap();
+    format!("{} {}", sentence.lead, sentence.rest)
+}
+
+#[test]
+fn only_all_is_100_percent_and_only_none_is_0() {
+    let shares = [1.0, 0.99999, 0.995, 0.99, 0.9899, 0.29, 0.005, 0.00001, 0.0];
+    let expected = ["100 %", "99.9 %", "99.5 %", "99 %", "98 %", "29 %", "0.5 %", "<0.1 %", "0 %"];
+    assert_eq!(shares.map(|share| percent(share, Lang::En)), expected);
+}
+
+#[test]
+fn times_have_two_digits() {
+    let times = [4_249, 61_500, 487_000, 994_000, 996_000, 1_549_000, 123_000_000].map(|us| time(Micros(us)));
+    assert_eq!(times, ["4.2 ms", "62 ms", "490 ms", "990 ms", "1 s", "1.5 s", "120 s"]);
+}
+
+#[test]
+fn a_ratio_of_keys_is_not_rounded_in_its_favour() {
+    let mut results = Results::new(table("hashing"));
+    let place = Place { row: 0, incident: 1 };
+    results.take(place, 0, Ok(trial(0, Counted::Keys(Ratio { part: 8, whole: 9 }))));
+    assert_eq!(results.face(place, Lang::En).unwrap().large, "89 %");
+}
+
+#[test]
+fn a_cell_is_amber_below_99_percent_and_red_below_90() {
+    let results = rows_serving(&[[990; 5], [989; 5], [900; 5], [899; 5]]);
+    let tones = [0, 1, 2, 3].map(|row| face(&results, row, "freeze").tone);
+    assert_eq!(tones, [Tone::Good, Tone::Warning, Tone::Warning, Tone::Bad]);
+}
+
+#[test]
+fn a_99th_percentile_needs_a_thousand_requests_and_99_percent_served() {
+    let of = |count| small_line(&made_up(1, |_, _| requests(count, Fate::Served)));
+    assert_eq!(of(200).unwrap(), "slow: 80 ms");
+    assert_eq!(of(199).unwrap(), "median: 80 ms");
+    assert_eq!(small_line(&rows_serving(&[[990; 5]])).unwrap(), "slow: 80 ms");
+    assert_eq!(small_line(&rows_serving(&[[989; 5]])), None);
+}
+
+#[test]
+fn a_longest_wait_is_shown_only_if_no_request_failed() {
+    let small_line = |served| {
+        let mut results = Results::new(table("raft-sites"));
+        let counted = Counted::Requests { each: serving(served), messages: 9, calls: None };
+        results.take(place(results.table(), 0, "leader"), 0, Ok(trial(0, counted)));
+        face(&results, 0, "leader").small.unwrap()
+    };
+    assert_eq!([1000, 999].map(small_line), ["waits 80 ms", "1 of 1000 failed"]);
+}
+
+#[test]
+fn trials_that_differ_show_their_range_and_a_press_plays_the_middle_one() {
+    let results = rows_serving(&[[1000, 210, 950, 700, 400]]);
+    assert_eq!(face(&results, 0, "freeze").large, "65 %");
+    assert_eq!(small_line(&results).unwrap(), "runs: 21–100 %");
+    let place = place(results.table(), 0, "freeze");
+    let (middle, worst) = (results.cell(place).middle().unwrap(), results.cell(place).worst().unwrap());
+    assert_eq!((middle.number, worst.number), (3, 1));
+    let served = &results.details(place, middle, Lang::En)[0];
+    assert_eq!((&*served.own, &*served.pooled), ("700 of 1000", "3260 of 5000"));
+}
+
+#[test]
+fn a_service_stays_overloaded_if_most_trials_end_so() {
+    let ending_badly = |trials| {
+        small_line(&made_up(1, |_, trial| {
+            let mut last_quarter = serving(if trial < trials { 499 } else { 500 });
+            last_quarter.iter_mut().for_each(|request| request.is_late_in_run = true);
+            [requests(3000, Fate::Served), last_quarter].concat()
+        }))
+    };
+    assert_eq!(ending_badly(3).unwrap(), "stays overloaded");
+    assert_eq!(ending_badly(2), None);
+}
+
+#[test]
+fn a_row_that_loses_a_write_is_red_and_never_safest() {
+    let with_one = |fate| {
+        made_up(2, move |row, trial| match (row, trial) {
+            (0, 4) => [serving(1000), requests(1, fate)].concat(),
+            (0, _) => serving(1000),
+            _ => serving(600),
+        })
+    };
+    let lost = with_one(Fate::Lost);
+    assert_eq!(face(&lost, 0, "freeze").tone, Tone::Bad);
+    assert_eq!(small_line(&lost).unwrap(), "write lost in 1 of 5 runs");
+    assert_eq!(lost.cell(place(lost.table(), 0, "freeze")).worst().unwrap().number, 4);
+    assert_eq!(safest_rows(&lost), [1]);
+    assert_eq!(safest_rows(&with_one(Fate::Old)), [0]);
+}
+
+#[test]
+fn a_row_that_is_beaten_in_under_four_fifths_of_the_trials_is_an_equal_unless_it_collapses() {
+    let best = [970; 5];
+    assert_eq!(safest_rows(&rows_serving(&[[960, 960, 960, 960, 980], best])), [1]);
+    assert_eq!(safest_rows(&rows_serving(&[[950, 950, 950, 970, 980], best])), [0, 1]);
+    assert_eq!(safest_rows(&rows_serving(&[[200, 1000, 1000, 1000, 1000], best])), [1]);
+}
+
+#[test]
+fn the_sentence_names_the_safest_rows_or_the_few_others() {
+    let (good, bad) = ([970; 5], [600; 5]);
+    let check = |rows: &[[usize; 5]], expected: &str| assert_eq!(sentence(&rows_serving(rows)), expected);
+    check(&[bad, good], "Safest here: a timeout of 2 s, with no retry. It serves 97 % in its worst incident.");
+    check(
+        &[good, bad, [1000, 1000, 1000, 950, 950]],
+        "Safest here: a timeout of 1 s, with no retry; or a timeout of 3 s, with no retry. \
+         The 2 safest rows serve at least 97 % in every incident.",
+    );
+    check(
+        &[good, good, bad, good],
+        "Safest here: every row except a timeout of 3 s, with no retry. \
+         The 3 safest rows serve at least 97 % in every incident.",
+    );
+    check(
+        &[good, good],
+        "These runs show no row to be safer than another. Each serves at least 97 % in every incident.",
+    );
+    assert!(sentence(&rows_serving(&[[490; 5], [0; 5]])).starts_with("No row is safe here."));
+}
+
+#[test]
+fn no_row_is_named_before_the_last_trial_or_if_a_cell_is_not_measured() {
+    let done = rows_serving(&[[600; 5], [970; 5]]);
+    let mut results = done.changed_to(table("retry?row=2000,1&row=3000,1"));
+    assert_eq!(face(&results, 0, "freeze").large, "97 %");
+    assert_eq!((results.progress(), results.safest()), (50, None));
+    for (place, number) in results.wanted() {
+        let is_refused = place.incident == 2 && number == 4;
+        let measured = done.cell(place).trials[usize::from(number)].clone();
+        let outcome = if is_refused { Err(Unmeasured(Text::new("Too long.", "太长。"))) } else { Ok(measured) };
+        results.take(place, number, outcome);
+    }
+    assert_eq!(face(&results, 1, "freeze").large, "not measured");
+    assert_eq!(results.safest(), Some(Safest::Unknown));
+    assert!(sentence(&results).ends_with("no row is named safest. Too long."));
+    assert!(results.csv(&|_| String::new(), Lang::En).ends_with(",freeze,,,,,,,,,,,,,Too long.\n"));
+    assert_eq!(done.changed_to(table("retry?queue=20&row=2000,1")).progress(), 0);
+}
+
+#[test]
+fn the_csv_has_a_line_for_each_trial_with_the_warning() {
+    let text = rows_serving(&[[1000, 1000, 1000, 1000, 400]]).csv(&|trial| trial.link.clone(), Lang::En);
+    let lines: Vec<csv::StringRecord> =
+        csv::Reader::from_reader(text.as_bytes()).records().map(Result::unwrap).collect();
+    assert_eq!(lines.len(), 15);
+    let last: Vec<&str> = lines[14].iter().take(15).collect();
+    assert_eq!(last.join("|"), "retry|1000,1,200,0|freeze|5|1000|400|600|0|0||80000|9|7||link4");
+    assert!(lines.iter().all(|line| line[15].ends_with("use it to compare, then measure your own system.")));
+}

@@ -1,0 +1,14 @@
+//! *What if*: the mechanism, and each question.
+
+mod address;
+mod algorithms;
+mod common;
+mod counting;
+mod every_question;
+mod faces;
+mod hashing;
+mod quorums;
+mod raft_sites;
+mod raft_timeout;
+mod random;
+mod retry;
