@@ -3,6 +3,7 @@
 use super::fuzz::FuzzArgs;
 use super::help;
 use super::value::{Seeds, parse_format, parse_host, parse_lang, parse_load_factor, parse_seeds, parse_until, within};
+use super::what_if::WhatIfArgs;
 use crate::checks::linearizable::LIMIT_DEFAULT;
 use crate::histories::Object;
 use crate::session::export::Format;
@@ -71,6 +72,9 @@ pub(super) enum Command {
     /// Play several runs side by side, with the same faults at the same times, and print their costs and
     /// results. Without a name, list all comparisons.
     Compare(CompareArgs),
+    /// Run your options against the same incidents, with your numbers, and print what the clients got. Without a
+    /// question, list all questions.
+    WhatIf(WhatIfArgs),
     /// Test a design of a shop against the incidents of a level, and print its scorecard. The exit status is 0 if the
     /// level is won, and 1 if not.
     #[command(after_help = super::design::choices())]

@@ -62,6 +62,8 @@
 //! median), `failed_but_charged`, `causes[]` of `target` (the field that missed it), `reason` and `why`,
 //! `digest`, `link` (of its run in the lesson), `page` (of that run beside the design).
 //!
+//! `what-if`: see docs/reference/what-if.md.
+//!
 //! `check`: `engine`, `language` (the version of Python and its prelude), `assignment`, `from`, `to`, `runs`, `held`,
 //! `stopped`, `words` (the verdict), `properties[]` of `id`, `claim`, `verdict` (`holding`, `violated`, or `unknown`
 //! beside a failure); `costs[]` of `id`, `label`, `value`, `reference`, `limit` (none if a property is violated without

@@ -41,6 +41,7 @@ mod untaken;
 mod usage;
 mod value;
 mod variants;
+mod what_if;
 mod words;
 
 use args::{Args, Command};
@@ -121,6 +122,7 @@ fn execute(arguments: Vec<OsString>, site: Option<&[u8]>) -> ExitCode {
         Command::Fuzz(args) => fuzz::fuzz(args, &mut output),
         Command::Explore(args) => explore::explore(args, &mut output),
         Command::Compare(args) => compare::compare(args, &mut output),
+        Command::WhatIf(args) => what_if::what_if(args, &mut output),
         Command::Design(args) => design::design(args, &mut output),
         Command::Measure(args) => measure::measure(args, &mut output),
         Command::Check(args) => check::check(args, site, &mut output),

@@ -19,6 +19,7 @@ pub(super) struct Output {
 #[derive(Copy, Clone)]
 pub(super) enum Colour {
     Good = 32,
+    Warning = 33,
     Bad = 31,
     Dim = 2,
 }

@@ -4,6 +4,7 @@ mod lasting;
 mod limits;
 mod messages;
 mod unclaimed;
+mod what_if;
 
 use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use serde_json::Value;
