@@ -16,6 +16,8 @@ globalThis.ahead = (() => {
     const isFirst = lesson === "next" && !kept("netsplit.challenges");
     Object.assign(wanted, files.challenges, lesson && files[`/${isFirst ? "retry" : lesson}`]);
   }
+  // Most questions' names begin with their lesson's. The page itself asks for the other lessons.
+  if (page === "what-if") Object.assign(wanted, files["/what-if/"], files[`/${lesson.split("-")[0] || "retry"}`]);
   const has = (key) => new RegExp(`[?&]${key}=`).test(location.hash);
   if (ofLesson) {
     // A lesson that does not open by playing itself waits for this chunk.

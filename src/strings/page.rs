@@ -23,6 +23,7 @@ tables! {
     homework: "My homework", "我的作业";
     for_teachers: "For teachers", "教师专区";
     guides: "Teacher guides", "教师指南";
+    what_if: "What if", "假设分析";
     broken: "Broken on purpose", "故意出错";
     compare: "Side by side", "并排比较";
     history_check: "History check", "历史检查";

@@ -14,6 +14,7 @@ use super::pages::challenges::CHALLENGES_SLOT;
 use super::pages::designer::DESIGNER_SLOT;
 use super::pages::home::HOME_SLOT;
 use super::pages::my_story::STORY_SLOT;
+use super::pages::what_if::WHAT_IF_SLOT;
 use super::pages::workshop::WORKSHOP_SLOT;
 use super::site::map::page_name;
 use super::site::shell::Shell;
@@ -55,6 +56,7 @@ pub fn App() -> Html {
         Route::Designer(_) => html! { <ChunkPage key="designer" chunk={Chunk::Designer} /> },
         Route::MyStory => html! { <ChunkPage key={visit} chunk={Chunk::Story} /> },
         Route::Challenges => html! { <ChunkPage key={visit} chunk={Chunk::Challenges} /> },
+        Route::WhatIf => html! { <ChunkPage key="what-if" chunk={Chunk::WhatIf} /> },
         Route::Lesson(route) if chunks::opener(&route.id).is_some() => {
             // Each navigation opens a new run, so the key makes Yew mount a new page.
             html! { <OneLesson key={visit} {route} /> }
@@ -80,6 +82,7 @@ fn ChunkPage(props: &ChunkPageProps) -> Html {
         Chunk::Home => &[Chunk::Home],
         Chunk::Story => &[Chunk::Story, Chunk::Actions, Chunk::Tools],
         Chunk::Challenges => &[Chunk::Challenges],
+        Chunk::WhatIf => &[Chunk::WhatIf],
         _ => &[Chunk::Lesson(DESIGN), Chunk::Designer, Chunk::Actions],
     });
     let page = match props.chunk {
@@ -87,6 +90,7 @@ fn ChunkPage(props: &ChunkPageProps) -> Html {
         Chunk::Home => HOME_SLOT.get().map(|home| (home.page)(lang)),
         Chunk::Story => STORY_SLOT.get().map(|story| (story.page)()),
         Chunk::Challenges => CHALLENGES_SLOT.get().map(|challenges| (challenges.page)()),
+        Chunk::WhatIf => WHAT_IF_SLOT.get().map(|what_if| (what_if.page)()),
         _ => DESIGNER_SLOT.get().map(|designer| (designer.page)()),
     };
     page.unwrap_or_else(|| html! { <Shell class="page">{ placeholder.unwrap_or_default() }</Shell> })
@@ -158,7 +162,9 @@ fn use_language_of(route: &Route, settings: &UseStateHandle<Settings>) {
     let asked = match route {
         Route::Lesson(route) | Route::Designer(route) => route.lang,
         Route::Page(Page::Course | Page::Tasks, course) => only_lang(course),
-        Route::MyStory | Route::Challenges | Route::NotFound => only_lang(&site_url::asked()),
+        Route::MyStory | Route::Challenges | Route::WhatIf | Route::NotFound => {
+            site_url::asked().split_once('?').and_then(|(_, query)| only_lang(query))
+        }
         Route::Home | Route::Page(..) => None,
     };
     let settings = settings.clone();
@@ -191,6 +197,7 @@ fn title(route: &Route, settings: Settings) -> String {
         },
         Route::MyStory => format!("{} · {name}", strings.story),
         Route::Challenges => format!("{} · {name}", strings.bar_challenges),
+        Route::WhatIf => format!("{} · {name}", strings.what_if),
         Route::NotFound => format!("{} · {name}", strings.not_found_title),
     }
 }

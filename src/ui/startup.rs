@@ -67,6 +67,8 @@ async fn fetch_initial_content() -> Option<&'static str> {
             texts::fetch(id, route.lang.unwrap_or(settings.lang), false).await;
             is_autoplay.then_some(id)
         }
-        Route::Page(..) | Route::Designer(_) | Route::MyStory | Route::Challenges | Route::NotFound => None,
+        Route::Page(..) | Route::Designer(_) | Route::MyStory | Route::Challenges | Route::WhatIf | Route::NotFound => {
+            None
+        }
     }
 }

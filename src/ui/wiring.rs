@@ -20,6 +20,7 @@ use super::pages::class::{self, CLASS, ClassParts};
 use super::pages::designer::{DESIGNER, DESIGNER_SLOT, DesignerParts};
 use super::pages::home::{self, HOME, Home};
 use super::pages::my_story::{STORY, STORY_SLOT, StoryParts};
+use super::pages::what_if::{WHAT_IF, WHAT_IF_SLOT, WhatIfParts};
 use super::pages::workshop::{WORKSHOP, WORKSHOP_SLOT, WorkshopParts};
 use super::pages::{self, PAGES, Pages};
 use super::site::map::topics::{DrawTopics, TOPICS, TOPICS_SLOT};
@@ -112,6 +113,12 @@ kit::chunk! {
     fn fetch_topics() -> &'static DrawTopics { &TOPICS }
 }
 
+kit::chunk! {
+    what_if;
+    /// The page *What if*.
+    fn fetch_what_if() -> &'static WhatIfParts { &WHAT_IF }
+}
+
 /// Lets the layers below load chunks. A build that is not split has them all from now on.
 pub fn connect() {
     chunks::set_loader(|chunk| Box::pin(load(chunk)));
@@ -127,6 +134,7 @@ async fn load(chunk: Chunk) -> Result<(), Missing> {
         Chunk::Tools => wear(fill_tools(fetch_tools().await?).style),
         Chunk::Panels => wear(fill_panels(fetch_panels().await?).style),
         Chunk::Actions => wear(fill_actions(fetch_actions().await?).style),
+        Chunk::WhatIf => wear(fill_what_if(fetch_what_if().await?).style),
         Chunk::Home => home::HOME_SLOT.fill(fetch_home().await?),
         Chunk::Class => fill_class(fetch_class().await?),
         Chunk::Workshop => fill_workshop(fetch_workshop().await?),
@@ -158,6 +166,7 @@ fn fill_all() {
     fill_story(&STORY);
     CHALLENGES_SLOT.fill(&CHALLENGES);
     TOPICS_SLOT.fill(&TOPICS);
+    fill_what_if(&WHAT_IF);
 }
 
 fn fill_lab(parts: &'static LabParts) -> &'static LabParts {
@@ -189,6 +198,12 @@ fn fill_actions(parts: &'static Actions) -> &'static Actions {
     column::PROGRESS_SLOT.fill(parts.progress);
     timeline::EXTRAS_SLOT.fill(parts.timeline);
     gestures::GESTURES_SLOT.fill(parts.gestures);
+    parts
+}
+
+fn fill_what_if(parts: &'static WhatIfParts) -> &'static WhatIfParts {
+    WHAT_IF_SLOT.fill(parts);
+    worker::TRIALS_SLOT.fill(&parts.listen);
     parts
 }
 

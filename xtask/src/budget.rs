@@ -34,6 +34,8 @@ pub enum Budget {
     Lab,
     /// A first visit to a challenge.
     Challenge,
+    /// A first visit to a question of *What if*.
+    WhatIf,
     /// The workshop's chunk, the interpreter and the editor.
     Workshop,
 }
@@ -51,6 +53,7 @@ impl Budget {
             Self::Further => 112 * 1024,
             Self::Lab => 265 * 1024,
             Self::Challenge => 577 * 1024,
+            Self::WhatIf => 575 * 1024,
             Self::Workshop => 702 * 1000,
         }
     }
@@ -66,6 +69,7 @@ impl Budget {
             Self::Further => "going on to",
             Self::Lab => "the lab of",
             Self::Challenge => "a challenge on",
+            Self::WhatIf => "What if on",
             Self::Workshop => "opening the",
         }
     }
@@ -123,13 +127,13 @@ pub fn files(site: &Site, page: &Page, lesson: &str) -> [(Budget, BTreeSet<Strin
     ]
 }
 
-/// The files of a first visit to a challenge on a lesson. Its address is in the home page.
-pub fn challenge_files(site: &Site, page: &Page, lesson: &str) -> (Budget, BTreeSet<String>) {
-    let chunks = plan::needs(&page.chunks, plan::CHALLENGES).into_iter().chain([plan::CHALLENGES]);
+/// The files of a first visit to a page that has this chunk and runs a lesson. Its address is in the home page.
+pub fn page_files(site: &Site, page: &Page, chunk: &str, lesson: &str) -> BTreeSet<String> {
+    let chunks = plan::needs(&page.chunks, chunk).into_iter().chain([chunk]);
     let mut files = first_visit(site, page, lesson);
     files.retain(|file| !file.ends_with("index.html"));
     files.extend(chunks.filter_map(|name| page.file(name)).chain(["index.html"]).map(str::to_owned));
-    (Budget::Challenge, files)
+    files
 }
 
 /// The files that only the workshop loads.
@@ -328,7 +332,7 @@ mod tests {
         assert_eq!(Vec::from_iter(first), expected);
         assert_eq!(Vec::from_iter(further), ["raft.wasm"]);
         assert_eq!(Vec::from_iter(lab), ["lab.wasm", "links.wasm", "raft_lab.wasm"]);
-        let challenge = challenge_files(&site, &page, "raft").1;
+        let challenge = page_files(&site, &page, plan::CHALLENGES, "raft");
         let added = challenge.iter().filter(|file| !expected.contains(&file.as_str()));
         assert_eq!(Vec::from_iter(added), ["challenges.wasm", "index.html", "links.wasm"]);
         let own = ["workshop.wasm", "workshop/python-1.wasm", "workshop/start.js"];
@@ -346,6 +350,7 @@ mod tests {
             Budget::Further,
             Budget::Lab,
             Budget::Challenge,
+            Budget::WhatIf,
             Budget::Workshop,
         ] {
             let most = budget.bytes_max();

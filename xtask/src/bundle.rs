@@ -21,8 +21,12 @@ pub fn build(tree: &Tree, public_url: Option<&str>) -> Result<Option<&'static st
     for lesson in plan::lessons(&page.chunks) {
         visits.extend(budget::files(&read, &page, lesson).map(|visit| (lesson, visit)));
     }
-    // Of the lessons that have a challenge, the first is the usual one, and the second the largest.
-    visits.extend(["retry", "raft"].map(|lesson| (lesson, budget::challenge_files(&read, &page, lesson))));
+    // Of the lessons that have a challenge or a question, the first is the usual one, and the second the largest.
+    for lesson in ["retry", "raft"] {
+        let files = |chunk| budget::page_files(&read, &page, chunk, lesson);
+        visits.push((lesson, (budget::Budget::Challenge, files(plan::CHALLENGES))));
+        visits.push((lesson, (budget::Budget::WhatIf, files(plan::WHAT_IF))));
+    }
     visits.push((plan::WORKSHOP, budget::workshop_files(&read, &page)));
     // Visits share the largest files, so each file is compressed only once.
     let files = visits.iter().flat_map(|(_, (_, files))| files.clone());

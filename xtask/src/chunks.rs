@@ -127,7 +127,7 @@ fn optimisation_jobs(chunks: &Chunks) -> Vec<(String, &'static [&'static str])> 
     let lessons = plan::lessons(chunks);
     let is_in_first_visit = |name: &&String| {
         let needed = |lesson: &&str| plan::needs(chunks, lesson).contains(&name.as_str());
-        [plan::ACTIONS, plan::CHALLENGES].contains(&name.as_str())
+        [plan::ACTIONS, plan::CHALLENGES, plan::WHAT_IF].contains(&name.as_str())
             || lessons.contains(&name.as_str())
             || lessons.iter().any(needed)
     };

@@ -40,6 +40,8 @@ pub const PRACTICE_OF: &str = "_practice";
 const STORY: &str = "story";
 /// The chunk of the challenges. A first visit may wait for it, so it has its own copy of what it uses of other pages.
 pub const CHALLENGES: &str = "challenges";
+/// The chunk of *What if*. Like that of the challenges, it needs no other page's.
+pub const WHAT_IF: &str = "what_if";
 /// The chunk of the home page's search in the lessons' text.
 const TOPICS: &str = "topics";
 /// The chunk that answers the reader in a lesson. The first action waits for it, so it needs no other but [`SHARED`].
@@ -51,8 +53,9 @@ const PAGES: &str = "pages";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NON_LESSON_CHUNKS: [&str; 14] = [
-    HOME, ACTIONS, PANELS, PRACTICE, READING, STORY, CHALLENGES, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS, TOPICS,
+const NON_LESSON_CHUNKS: [&str; 15] = [
+    HOME, ACTIONS, PANELS, PRACTICE, READING, STORY, CHALLENGES, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS,
+    TOPICS, WHAT_IF,
 ];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
@@ -112,7 +115,7 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
             others.remove(CLASS);
         }
         // These chunks get their own copy, so that they add nothing to a chunk that other pages load.
-        let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY, CHALLENGES, TOPICS];
+        let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY, CHALLENGES, TOPICS, WHAT_IF];
         copiers.retain(|name| !has_variables(file) && others.remove(*name));
         // Practice gets a copy too: just one, however many lessons' questions need the piece.
         let practice =
@@ -177,10 +180,11 @@ fn common_chunk(needed_by: &BTreeSet<String>) -> &str {
     // The chunks that take copies are among these only for a piece with variables, which cannot be copied.
     let is_in_lesson_page =
         names.clone().any(|name| [TOOLS, PANELS, READING, STORY].contains(&name) || is_practice_chunk(name));
+    let needs_only_links = needed_by.contains(CHALLENGES) || needed_by.contains(WHAT_IF);
     match (names.any(is_lab_chunk), is_in_lesson_page) {
-        _ if needed_by.contains(HOME) && needed_by.contains(CHALLENGES) => SHARED,
+        _ if needed_by.contains(HOME) && needs_only_links => SHARED,
         _ if needed_by.contains(HOME) => BASE,
-        _ if needed_by.contains(LINKS) || needed_by.contains(CHALLENGES) => LINKS,
+        _ if needed_by.contains(LINKS) || needs_only_links => LINKS,
         _ if needed_by.contains(TOPICS) => BASE,
         (true, true) => PARTS,
         (true, false) => ANALYSIS,
@@ -219,7 +223,7 @@ fn dependencies(chunk: &str) -> Vec<&str> {
         TOPICS => vec![SHARED, BASE, LINKS, HOME],
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
-        CHALLENGES => vec![SHARED, LINKS],
+        CHALLENGES | WHAT_IF => vec![SHARED, LINKS],
         PANELS | TOOLS | PRACTICE => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
         READING => [dependencies(PANELS), vec![PANELS]].concat(),
         STORY => [dependencies(TOOLS), vec![TOOLS]].concat(),
@@ -237,10 +241,11 @@ fn dependencies(chunk: &str) -> Vec<&str> {
 }
 
 /// Whether any lesson may need a chunk at any moment, so that it is kept for when there is no network.
-/// Lessons, the lab, the workshop, the designer, *My story*, the challenges and the search in the lessons' text are kept
-/// once they were opened.
+/// Lessons, the lab, the workshop, the designer, *My story*, the challenges, *What if* and the search in the lessons'
+/// text are kept once they were opened.
 pub fn is_for_all(chunk: &str) -> bool {
-    is_reserved(chunk) && ![LAB, WORKSHOP, DESIGNER, STORY, CHALLENGES, TOPICS, ANALYSIS, COURSES].contains(&chunk)
+    let on_demand = [LAB, WORKSHOP, DESIGNER, STORY, CHALLENGES, WHAT_IF, TOPICS, ANALYSIS, COURSES];
+    is_reserved(chunk) && !on_demand.contains(&chunk)
 }
 
 /// Whether the page has a chunk of its own with this name, which a lesson therefore cannot have.
@@ -252,7 +257,7 @@ pub fn is_reserved(name: &str) -> bool {
 pub fn is_listed_by_links(chunk: &str) -> bool {
     is_lab_chunk(chunk)
         || is_practice_chunk(chunk)
-        || [WORKSHOP, DESIGNER, READING, CHALLENGES, TOPICS].contains(&chunk)
+        || [WORKSHOP, DESIGNER, READING, CHALLENGES, TOPICS, WHAT_IF].contains(&chunk)
 }
 
 /// The names of the lessons in a plan: those that the lab has a part for.
@@ -399,6 +404,14 @@ export const __wasm_split_load_tools = wrapAsyncCb(makeLoad(() => async (_imp) =
         check(&["paxos", "raft", "retry"], SHARED);
         assert_eq!(targets(&["lab", WORKSHOP], true), ANALYSIS);
         assert!(!is_for_all(WORKSHOP));
+    }
+
+    #[test]
+    fn what_if_takes_copies_and_waits_for_neither_the_lab_nor_the_pages() {
+        assert_eq!(targets(&[WHAT_IF, LAB], false), "lab what_if");
+        assert_eq!(targets(&[WHAT_IF, PAGES, "raft"], false), "pages raft what_if");
+        assert_eq!(dependencies(WHAT_IF), [SHARED, LINKS]);
+        assert!(!is_for_all(WHAT_IF) && is_listed_by_links(WHAT_IF));
     }
 
     #[test]

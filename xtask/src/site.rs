@@ -129,6 +129,8 @@ fn startup_html(public: &str, page: &Page) -> String {
         line("/", files(&[HOME_LESSON, plan::HOME])),
         line("actions", files(&[plan::ACTIONS])),
         line("challenges", files(&[plan::CHALLENGES])),
+        // The pages of lessons leave out the keys that begin with a slash.
+        line("/what-if/", files(&[plan::WHAT_IF])),
         line("links", files(&[plan::LINKS])),
         line("tools", files(&[plan::TOOLS])),
         line("panels", files(&[plan::PANELS])),

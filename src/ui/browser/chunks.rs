@@ -55,6 +55,8 @@ pub enum Chunk {
     Challenges,
     /// The search in the lessons' text.
     Topics,
+    /// The page *What if*.
+    WhatIf,
 }
 
 /// What a chunk exports, for code in a lower layer. `wiring` fills it when the chunk has loaded.

@@ -39,10 +39,14 @@ pub(in crate::ui) static LAB_SLOT: Slot<LabParts> = Slot::new();
 /// The lab's chunk.
 pub static PARTS: LabParts = LabParts { style: DEFERRED_STYLE, panel: view::panel, listen: worker::listen };
 
-/// Starts running as a lab worker thread. Notifies the thread's creator if the lab cannot be loaded.
+/// Starts running as a worker thread. Notifies the thread's creator if its chunk cannot be loaded.
 pub fn work() {
     spawn_local(async {
-        match Chunk::Lab.fetch().await {
+        let name = js_sys::Reflect::get(&js_sys::global(), &"name".into());
+        let is_of_what_if = name.is_ok_and(|name| name == thread::WHAT_IF);
+        let chunk = if is_of_what_if { Chunk::WhatIf } else { Chunk::Lab };
+        match chunk.fetch().await {
+            Ok(()) if is_of_what_if => worker::TRIALS_SLOT.get().map_or((), |listen| listen()),
             Ok(()) => LAB_SLOT.get().map_or((), |lab| (lab.listen)()),
             Err(_) => worker::fail(),
         }

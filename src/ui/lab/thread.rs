@@ -47,6 +47,9 @@ pub const OF_DESIGNER: u8 = 125;
 pub const OF_CLASS: u8 = 126;
 pub const OF_WORKSHOP: u8 = 127;
 
+/// The name of a thread of *What if*, which loads that chunk in place of the lab. Other threads have no name.
+pub const WHAT_IF: &str = "what-if";
+
 /// A thread that is silent for this long counts as dead: a browser reports nothing when it ends one.
 const SILENCE_MS_MAX: u32 = 60_000;
 
@@ -62,8 +65,13 @@ pub struct Thread {
 impl Thread {
     /// Starts a thread with this order. `None` where the browser gives none.
     pub fn start(order: &[u8], on_reply: Box<dyn Fn(Word)>, on_error: Rc<dyn Fn()>) -> Option<Self> {
+        Self::start_named("", order, on_reply, on_error)
+    }
+
+    /// The same for a thread with a name, such as [`WHAT_IF`].
+    pub fn start_named(name: &str, order: &[u8], on_reply: Box<dyn Fn(Word)>, on_error: Rc<dyn Fn()>) -> Option<Self> {
         let failed = on_error.clone();
-        let worker = worker()?;
+        let worker = worker(name)?;
         let order = Uint8Array::from(order);
         let recipient = worker.clone();
         let update_watchdog: Rc<dyn Fn(i32)> = {
@@ -120,7 +128,7 @@ impl Drop for Thread {
 }
 
 /// A thread of the lab: the page starts its own script again there.
-fn worker() -> Option<Worker> {
+fn worker(name: &str) -> Option<Worker> {
     let document = web_sys::window()?.document()?;
     let script = document.query_selector("link[rel=modulepreload][href*=netsplit-web]").ok()??;
     let href = script.get_attribute("href")?;
@@ -132,6 +140,7 @@ fn worker() -> Option<Worker> {
     let stem = file.strip_suffix(".js")?;
     let options = web_sys::WorkerOptions::new();
     options.set_type(web_sys::WorkerType::Module);
+    options.set_name(name);
     let start = format!("{folder}lab.js#{stem}");
     Worker::new_with_options(&start, &options).ok()
 }

@@ -44,19 +44,24 @@ pub static GRADING_SLOT: Slot<Work> = Slot::new();
 pub static CHECKING_SLOT: Slot<Work> = Slot::new();
 /// Filled by the chunk `designer`.
 pub static DESIGNING_SLOT: Slot<Work> = Slot::new();
+/// Filled by the chunk `what_if`, whose threads [`serve`] only its orders.
+pub static TRIALS_SLOT: Slot<fn()> = Slot::new();
 /// Filled by the chunk `pages`. It checks a history, given its text, its model and its initial value.
 pub static HISTORY_SLOT: Slot<fn(&str, &str, &str, Post)> = Slot::new();
 
-/// Listens for a task and signals that the thread is ready.
+/// Listens for the lab's tasks, and for the orders of other pages.
 pub fn listen() {
-    let on_message = Closure::<dyn FnMut(MessageEvent)>::new(|event: MessageEvent| {
+    serve(|order, post| Box::pin(dispatch(order, post)));
+}
+
+/// Gives every order to `work`, and signals that the thread is ready.
+pub fn serve(work: Work) {
+    let on_message = Closure::<dyn FnMut(MessageEvent)>::new(move |event: MessageEvent| {
         let bytes = event.data().dyn_into::<Uint8Array>().ok();
         let order = bytes.map(|bytes| bytes.to_vec()).unwrap_or_default();
         spawn_local(async move {
-            if let [owner @ (OF_CLASS | OF_DESIGNER | OF_WORKSHOP), order @ ..] = &order[..] {
-                delegate(*owner, order).await;
-            } else if let Ok((task, part)) = postcard::from_bytes(&order) {
-                carry_out(task, part).await;
+            if !work(order, |bytes| send(&Word::Bytes(bytes))).await {
+                fail();
             }
             post(&DONE.into());
         });
@@ -71,16 +76,26 @@ pub fn fail() {
     post(&FAILED.into());
 }
 
+async fn dispatch(order: Vec<u8>, post: Post) -> bool {
+    if let [owner @ (OF_CLASS | OF_DESIGNER | OF_WORKSHOP), order @ ..] = &order[..] {
+        return delegate(*owner, order, post).await;
+    }
+    if let Ok((task, part)) = postcard::from_bytes(&order) {
+        carry_out(task, part).await;
+    }
+    true
+}
+
 /// Hands an order to the chunk that knows it.
-async fn delegate(owner: u8, order: &[u8]) {
+async fn delegate(owner: u8, order: &[u8], post: Post) -> bool {
     let (chunk, slot) = match owner {
         OF_CLASS => (Chunk::Class, &GRADING_SLOT),
         OF_DESIGNER => (Chunk::Designer, &DESIGNING_SLOT),
         _ => (Chunk::Workshop, &CHECKING_SLOT),
     };
     match chunk.fetch().await.ok().and_then(|()| slot.get()) {
-        Some(work) if work(order.to_vec(), |bytes| send(&Word::Bytes(bytes))).await => {}
-        _ => fail(),
+        Some(work) => work(order.to_vec(), post).await,
+        None => false,
     }
 }
 

@@ -22,6 +22,8 @@ pub(crate) mod lecture;
 #[cfg(any(target_arch = "wasm32", test))]
 pub(super) mod loopback;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(super) mod main_settings;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod modes;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod my_courses;
@@ -69,6 +71,8 @@ pub(crate) mod teach;
 #[cfg(all(test, not(feature = "split")))]
 mod tests;
 pub(super) mod thing;
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod trial_playback;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod walk;
 #[cfg(any(test, target_arch = "wasm32"))]

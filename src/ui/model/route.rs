@@ -6,6 +6,7 @@
 
 use crate::homework::query::{unstuck, value};
 use crate::i18n::Lang;
+use crate::what_if::listing;
 
 /// The destination that a URL specifies.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -22,6 +23,8 @@ pub enum Route {
     MyStory,
     /// The list of challenges, or one of them.
     Challenges,
+    /// *What if*, with any of its questions.
+    WhatIf,
     /// An unknown URL.
     NotFound,
 }
@@ -132,6 +135,7 @@ impl Route {
             }
             _ if hash.split('?').next() == Some(MY_STORY) => Self::MyStory,
             _ if hash.starts_with(CHALLENGES) => Self::Challenges,
+            _ if hash.starts_with(listing::ADDRESS) => Self::WhatIf,
             _ => Page::at(path, query).unwrap_or(Self::NotFound),
         }
     }
@@ -202,6 +206,9 @@ pub(in crate::ui) const WATCH: &str = "watch";
 
 /// The key of the question at which the tab *Practice* opens: `#/lesson/raft?practice=vote.17`.
 pub(in crate::ui) const PRACTICE: &str = "practice";
+
+/// The key that opens a lesson at its measurements: `#/lesson/voting?measure=1`.
+pub(in crate::ui) const MEASURE: &str = "measure";
 
 /// The value of an identifier parameter in a hash: `asked("#/lesson/raft?card=leader", "card")` is `leader`.
 pub(in crate::ui) fn asked<'a>(hash: &'a str, key: &str) -> Option<&'a str> {
@@ -374,12 +381,15 @@ mod tests {
     }
 
     #[test]
-    fn my_story_and_the_challenges_have_routes_of_their_own() {
+    fn my_story_the_challenges_and_what_if_have_routes_of_their_own() {
         for hash in ["#/story", "#/story?s=2"] {
             assert_eq!(Route::parse(hash), Route::MyStory, "{hash}");
         }
         for hash in ["#/challenges", "#/challenges).", "#/challenges/retry/storm?run=2.x"] {
             assert_eq!(Route::parse(hash), Route::Challenges, "{hash}");
+        }
+        for hash in ["#/what-if", "#/what-if).", "#/what-if/retry?queue=20&row=300,3&cell=1.2"] {
+            assert_eq!(Route::parse(hash), Route::WhatIf, "{hash}");
         }
     }
 

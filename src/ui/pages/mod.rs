@@ -14,10 +14,12 @@ pub(super) mod hero;
 mod history;
 pub(super) mod home;
 mod homework;
+mod lab_tabs;
 mod lesson_prose;
 mod loader;
 pub(super) mod my_story;
 mod text_file;
+pub(super) mod what_if;
 pub(super) mod workshop;
 
 pub use broken_variants::{Breaks, Case, case};
@@ -30,13 +32,13 @@ use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::sheet::{DEFERRED_STYLE, Sheet};
 use crate::ui::browser::site_url;
 use crate::ui::model::route::{LessonRoute, Page};
-use crate::ui::site::map::{FAMOUS_ADDRESS, page_name};
+use crate::ui::site::map::FAMOUS_ADDRESS;
 use crate::ui::site::tile;
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../static/pages.css");
 
-/// The pages that the bar's *Lab* stands for.
+/// The pages of this chunk that have the tabs of the bar's *Lab*.
 const LAB: [Page; 3] = [Page::Broken, Page::Compare, Page::History];
 
 /// The exports of the pages chunk.
@@ -86,31 +88,15 @@ fn render_page(page: Page, detail: &str, lang: Lang) -> Html {
             }
         }
     };
+    let address =
+        if detail == famous_failures::NAME { FAMOUS_ADDRESS.to_owned() } else { format!("#/{}", page.name()) };
     html! {
         <div class="beside" data-page={page.name()}>
             { tile::sheet() }
             <Sheet css={STYLE} />
-            if LAB.contains(&page) { { lab_links((detail != famous_failures::NAME).then_some(page), lang) } }
+            if LAB.contains(&page) { { lab_tabs::lab_tabs(&address, lang) } }
             { content }
         </div>
-    }
-}
-
-/// The links between the pages of the lab. `here` is `None` at the famous failures, which are no [`Page`].
-fn lab_links(here: Option<Page>, lang: Lang) -> Html {
-    let strings = Strings::of(lang);
-    let link = |page: Page| {
-        html! {
-            <a href={format!("#/{}", page.name())} aria-current={(Some(page) == here).then_some("page")}>
-                { page_name(strings, page) }
-            </a>
-        }
-    };
-    html! {
-        <nav class="beside__lab beside__screen" aria-label={strings.bar_lab}>
-            <>{ for LAB.map(link) }</>
-            <a href={FAMOUS_ADDRESS} aria-current={here.is_none().then_some("page")}>{ strings.bar_famous }</a>
-        </nav>
     }
 }
 

@@ -154,8 +154,8 @@ export default {
     await page.locator('[data-page=teach] h1').waitFor();
     assert.deepEqual(await hrefs(page.locator(':is([data-role=ways], [data-role=as-student]) a')), ['#/lesson/foundations?story=silence&lecture=1', '#/guide', '#/story', '#/course', '#/tasks']);
     await entry('Lab').click();
-    await page.locator('[data-page=broken] h1').waitFor();
-    assert.deepEqual(await hrefs(page.locator('.beside__lab a')), ['#/broken', '#/compare', '#/history', '#/broken/famous']);
+    await page.locator('.what-if h1').waitFor();
+    assert.deepEqual(await hrefs(page.locator('.beside__lab a')), ['#/what-if', '#/broken', '#/compare', '#/history', '#/broken/famous']);
     // From another page, from the same address, and from the home page.
     for (const leave of [() => {}, () => scrollTo(0, 0), () => (location.hash = '#/')]) {
       await page.evaluate(leave);

@@ -10,7 +10,7 @@ import { netsplit } from '../support/cli.mjs';
 import { AT_START, PHONE } from '../support/browser.mjs';
 import { tagged } from '../runner/tags.mjs';
 const PAGES = ['#/tasks', '#/teach', '#/teach?l=retry&v=1', '#/teach/courses', '#/teach/quizzes', '#/teach/grade', '#/course?l=raft:two-terms;retry&v=1', '#/guide', '#/guide/raft', '#/broken/raft', '#/compare/pre-vote', '#/history'];
-const BESIDE = ['#/?lessons', '#/challenges', '#/design', '#/broken', '#/teach'];
+const BESIDE = ['#/?lessons', '#/challenges', '#/design', '#/what-if', '#/teach'];
 const COURSE = 'l=retry;raft:two-terms:vote-not-persisted&title=Week%203&lang=en&v=1';
 
 /** Refuses to keep anything, as a storage that is full does. */
@@ -310,14 +310,15 @@ export default {
     await page.locator('a[href="#/compare/pre-vote"][aria-current=page]').waitFor();
     const stages = page.locator('.compare figure');
     await stages.nth(1).waitFor();
-    const answers = () => page.locator('.beside__wide tbody tr').evaluateAll((rows) => rows.map((row) => Number(row.cells[3].textContent)));
+    const served = () => page.locator('.beside__wide tbody tr').evaluateAll((rows) => rows.map((row) => Number(row.cells[1].textContent)));
     for (let skips = 0; skips < 2; skips++) {
       await page.getByRole('button', { name: 'Skip 10 s' }).click();
       const skip = (s) => globalThis.fastForward(() => parseFloat(document.querySelector('[data-role=now]').textContent) >= s, 5000);
       assert.ok(await page.evaluate(skip, 10 * (skips + 1)));
     }
-    const [without, withIt] = await answers();
-    assert.ok(without + 10 < withIt, `${without} and ${withIt} answers`);
+    const [without, withIt] = await served();
+    assert.deepEqual((await page.locator('.beside__wide thead th').allTextContents()).slice(0, 2), ['Served', 'Failed']);
+    assert.ok(without + 10 < withIt, `${without} and ${withIt} served`);
     await stages.first().locator('[data-pick="node-3"]').click();
     await page.waitForFunction(() => [...document.querySelectorAll('.compare figure')].every((it) => it.querySelector('.node--down')));
 
@@ -331,7 +332,7 @@ export default {
     await fields.nth(0).fill(links[0]);
     await page.getByRole('button', { name: 'Compare', exact: true }).click();
     await page.waitForFunction(() => location.hash.startsWith('#/compare?raft='));
-    await stages.nth(1).waitFor();
+    await stages.nth(1).getByText('Pre-vote: on').waitFor();
     assert.equal(await page.locator('form ~ [role=alert]').count(), 0);
     await page.getByRole('button', { name: /^Open: / }).first().click();
     await page.locator('.banner').waitFor();

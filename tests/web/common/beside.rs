@@ -18,7 +18,7 @@ pub async fn wait_ms(ms: u32) {
 }
 
 /// The links of the top bar, for a reader who has solved nothing.
-pub const PAGES: [&str; 5] = ["#/?lessons", "#/challenges", "#/design", "#/broken", "#/teach"];
+pub const PAGES: [&str; 5] = ["#/?lessons", "#/challenges", "#/design", "#/what-if", "#/teach"];
 
 /// Resets the settings and the solved tasks, and loads every lesson's prose.
 pub fn reset_site() {

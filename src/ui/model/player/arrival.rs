@@ -10,8 +10,8 @@ use crate::i18n::{Lang, fill};
 use crate::lessons::{Opening, practice, stories};
 use crate::session::{Params, Session, asked_rule};
 use crate::ui::model::command::Command;
-use crate::ui::model::modes::{Modes, PRACTICE_TAB, READING_TAB};
-use crate::ui::model::route::{CARD, LessonRoute, PRACTICE, READ, WATCH, asked, asked_story, asks_playground};
+use crate::ui::model::modes::{MEASURE_TAB, Modes, PRACTICE_TAB, READING_TAB};
+use crate::ui::model::route::{CARD, LessonRoute, MEASURE, PRACTICE, READ, WATCH, asked, asked_story, asks_playground};
 use crate::ui::model::stories::task_params;
 use crate::ui::model::walk::{place_of, walk_to};
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use std::rc::Rc;
 /// Whether an address names only the lesson, and no run, task or place in it. Only then may the lesson autoplay.
 pub fn names_only_lesson(route: &LessonRoute, address: &str) -> bool {
     let names_place =
-        asks_playground(address) || [CARD, READ, PRACTICE].iter().any(|key| asked(address, key).is_some());
+        asks_playground(address) || [CARD, READ, PRACTICE, MEASURE].iter().any(|key| asked(address, key).is_some());
     !(names_place || route.brings_run() || route.embed || route.task.is_some() || story_index(route, address).is_some())
 }
 
@@ -113,6 +113,8 @@ impl LessonModel {
             self.presenter.join_lecture(player, address);
             if asked(address, READ).is_some() {
                 self.command(Command::ShowTab(READING_TAB));
+            } else if asked(address, MEASURE).is_some() {
+                self.command(Command::ShowTab(MEASURE_TAB));
             }
         }
     }

@@ -21,6 +21,7 @@ use crate::ui::browser::storage;
 use crate::ui::model::paths::PATHS;
 use crate::ui::model::route::{CHALLENGES, DESIGN, LessonRoute, Page};
 use crate::ui::model::story_progress::StoryProgress;
+use crate::what_if::listing;
 use gloo_events::EventListener;
 use std::cell::Cell;
 use web_sys::Element;
@@ -139,7 +140,7 @@ pub fn page_links(strings: &Strings) -> Html {
         (MAP_ADDRESS, strings.bar_lessons),
         (CHALLENGES, strings.bar_challenges),
         ("#/design", strings.bar_design),
-        ("#/broken", strings.bar_lab),
+        (listing::ADDRESS, strings.bar_lab),
         ("#/teach", strings.bar_teach),
     ];
     // A course with its own seeds keeps its solved tasks apart from all others.
