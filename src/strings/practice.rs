@@ -16,7 +16,8 @@ super::tables! {
     missed_option: "missed", "漏选";
     rule_in_reading: "The rule in Reading", "到“阅读”中看这条规则";
     open_run: "Open this run", "打开这次运行";
-    play_both: "Play both runs", "播放这两次运行";
+    open_one_run: "Open one run: {0}", "打开其中一次运行：{0}";
+    open_other_run: "Open the other run: {0}", "打开另一次运行：{0}";
     see_break: "See what this mistake can break", "看看这种错误的后果";
     next: "Next question", "下一题";
     previous: "Previous question", "上一题";

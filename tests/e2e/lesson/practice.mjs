@@ -92,11 +92,14 @@ export default {
     assert.deepEqual(await findings(page), []);
     assert.ok(await page.isHidden('[data-role=language]'));
     await lesson.using(page.locator('[data-role=menu-language]'), (it) => it.tap());
-    await page.getByRole('link', { name: '播放这两次运行' }).tap();
-    await page.locator('.compare .stage').nth(1).waitFor();
+    for (const [name, link] of [['打开其中一次运行', question.link], ['打开另一次运行', question.twin]]) {
+      await page.getByRole('link', { name }).tap();
+      await lesson.until({ digest: netsplit('run', 'retry', '--link', link).json.digest });
+      await lesson.thing('node-0').waitFor();
+      await page.goBack();
+      await page.locator(FEEDBACK).waitFor();
+    }
 
-    await page.goBack();
-    await page.locator(FEEDBACK).waitFor();
     await ready(lesson);
     // The animation stands still, so that a slow machine cannot turn the double tap into two single ones.
     await addStyle(page, '.practice.practice.practice { animation-play-state: paused !important; }');

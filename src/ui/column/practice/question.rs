@@ -4,10 +4,10 @@ use super::{Props, markup};
 use crate::i18n::fill;
 use crate::questions::Question;
 use crate::strings::PracticeStrings;
-use crate::ui::browser::site_url::packed_course;
 use crate::ui::column::variants::is_taken;
 use crate::ui::model::practice::picture::Picture;
 use crate::ui::model::practice::round::{Press, Round, Turn, option_digit};
+use crate::ui::model::practice::run_links::run_links;
 use crate::ui::model::practice::variant_that_chooses;
 use crate::ui::model::route::{LessonRoute, WATCH};
 use crate::ui::widgets::icons::{Sign, icon};
@@ -108,7 +108,7 @@ impl QuestionView<'_> {
         let Self { question, strings, tab, turn, .. } = self;
         let verdict = if turn.is_right == Some(true) { strings.right } else { strings.wrong };
         let right = question.prompt.options.iter().filter(|it| question.answer.has(&it.id)).map(|it| it.text.clone());
-        let link = question.moment.link;
+        let runs = run_links(question, &tab.route()).into_iter();
         html! {
             <div class="practice__feedback" tabindex="-1">
                 <p>
@@ -118,12 +118,7 @@ impl QuestionView<'_> {
                 </p>
                 <p class="practice__links">
                     <a href={tab.reading(question.kind().section)}>{ strings.rule_in_reading }</a>
-                    // A package for an LMS has no page for comparing runs.
-                    if let Some(twin) = question.moment.twin.filter(|_| packed_course().is_none()) {
-                        <a href={format!("#/compare?{0}={link}&{0}={twin}", tab.lesson)}>{ strings.play_both }</a>
-                    } else {
-                        <a href={LessonRoute { run: Some(link.to_owned()), ..tab.route() }.hash()}>{ strings.open_run }</a>
-                    }
+                    { for runs.map(|run| html! { <a href={run.address}>{ run.label }</a> }) }
                 </p>
                 { self.broken_variant_link() }
             </div>

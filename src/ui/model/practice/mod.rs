@@ -7,6 +7,7 @@ pub mod perspective;
 pub mod picture;
 mod ring;
 pub mod round;
+pub mod run_links;
 #[cfg(test)]
 mod tests;
 mod twins;
