@@ -42,7 +42,7 @@ impl Wording for This {
     }
 
     fn serves(reply: &Reply) -> bool {
-        matches!(reply, Reply::Committed | Reply::Sum(_) | Reply::Aborted(Reason::Funds))
+        matches!(reply, Reply::Committed | Reply::Sum(_) | Reply::Aborted(Reason::Funds | Reason::Frozen))
     }
 
     fn export_reply(reply: &Reply) -> Option<Returned> {
