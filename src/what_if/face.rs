@@ -2,7 +2,7 @@
 
 use super::figures::Figures;
 use super::judge::Fate;
-use super::plan::Kind;
+use super::plan::{Clients, Kind};
 use super::question::Shows;
 use super::results::Results;
 use super::table::Place;
@@ -78,9 +78,16 @@ impl Results {
         let large = if shows == Shows::SaveAndReload { save_and_reload(&pooled, lang) } else { percent(served, lang) };
         let shares = each.iter().map(|figures| figures.share(Fate::Served));
         let small = warning(&pooled, &each, lang)
+            .or_else(|| self.stays_overloaded(place, &each).then(|| say!(lang, "stays overloaded", "持续过载")))
             .or_else(|| range(shares, shows, SHARE_SPREAD_MAX, lang))
             .or_else(|| times(&pooled, &each, shows, lang));
         Some(Face { tone, large, small })
+    }
+
+    /// A timeout below the time of a call also fails to the end, even at a service that is nearly idle.
+    fn stays_overloaded(&self, place: Place, each: &[Figures]) -> bool {
+        2 * each.iter().filter(|figures| figures.ends_overloaded()).count() > each.len()
+            && matches!(self.table().plan(place, 0).clients, Clients::Automatic { can_overload: true, .. })
     }
 
     /// All figures of one trial, beside those of its cell.
@@ -191,9 +198,6 @@ fn warning(pooled: &Figures, each: &[Figures], lang: Lang) -> Option<String> {
     if pooled.count(Fate::Old) > 0 {
         let old = percent(pooled.only(|request| request.kind == Kind::Reload).share(Fate::Old), lang);
         return Some(say!(lang, "{old} of reloads old", "{old} 读到旧数据"));
-    }
-    if 2 * each.iter().filter(|figures| figures.ends_overloaded()).count() > runs {
-        return Some(say!(lang, "stays overloaded", "持续过载"));
     }
     None
 }

@@ -38,7 +38,7 @@ pub(super) fn requests(run: &Session, plan: &Plan) -> Result<Counted, Unmeasured
     let history = run.history(usize::MAX, Lang::En);
     let (each, service) = match &plan.clients {
         Clients::None => (Vec::new(), None),
-        Clients::Automatic { service, open_max } => (automatic(&history, *open_max, plan)?, Some(*service)),
+        Clients::Automatic { service, open_max, .. } => (automatic(&history, *open_max, plan)?, Some(*service)),
         Clients::Scripted { dues, open_max, is_missing_lost } => {
             let missing = if *is_missing_lost { Fate::Lost } else { Fate::Old };
             (scripted(&history, dues, *open_max, missing, plan), None)

@@ -40,6 +40,8 @@ pub enum Clients {
         service: NodeId,
         /// A client with so many open requests drops the next, so such a trial is refused.
         open_max: usize,
+        /// Whether all attempts together could need more than the service has. If not, no overload lasts.
+        can_overload: bool,
     },
     /// The script gives the requests to `C1`, which works through them one at a time.
     Scripted {

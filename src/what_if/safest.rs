@@ -2,6 +2,8 @@
 
 use super::figures::Figures;
 use super::judge::Fate;
+use super::plan::Kind;
+use super::question::Shows;
 use super::results::Results;
 use super::table::Place;
 use super::trial::Unmeasured;
@@ -10,7 +12,7 @@ use crate::i18n::{Lang, say};
 
 /// A row that serves this much less than the best is not its equal, however the single trials went.
 const EQUAL_WITHIN: f64 = 0.1;
-/// A row that serves less in some incident is called safe by nobody.
+/// A row that serves less of its reloads, or of its other requests, in some incident is called safe by nobody.
 const SAFE_SHARE_MIN: f64 = 0.5;
 /// If more rows than this are safest, the sentence names the others, where that is shorter.
 const NAMED_MAX: usize = 2;
@@ -44,15 +46,22 @@ struct Worst {
     by_trial: Vec<f64>,
 }
 
+/// Reloads are judged apart, since a row whose reloads are all old still serves half of its requests.
+fn is_unsafe(figures: &Figures) -> bool {
+    let kinds = [true, false].map(|is_reload| figures.only(|request| (request.kind == Kind::Reload) == is_reload));
+    figures.count(Fate::Lost) > 0
+        || kinds.iter().any(|kind| !kind.requests.is_empty() && kind.share(Fate::Served) < SAFE_SHARE_MIN)
+}
+
 impl Results {
-    /// `None` if the row loses a confirmed write.
+    /// `None` if the row is not safe in some incident.
     fn worst_of(&self, row: usize) -> Option<Worst> {
         let question = self.table().question;
         let mut worst = Worst { row, share: 1.0, by_trial: vec![1.0; question.trials.into()] };
         for incident in 0..question.incidents.len() {
             let trials = &self.cell(Place { row, incident }).trials;
             let pooled = Figures::of(trials);
-            if pooled.count(Fate::Lost) > 0 {
+            if is_unsafe(&pooled) {
                 return None;
             }
             worst.share = worst.share.min(pooled.share(Fate::Served));
@@ -79,8 +88,7 @@ impl Results {
         if self.first_unmeasured().is_some() {
             return Some(Safest::Unknown);
         }
-        let rows = (0..table.rows.len()).filter_map(|row| self.worst_of(row));
-        let mut rows: Vec<Worst> = rows.filter(|worst| worst.share >= SAFE_SHARE_MIN).collect();
+        let mut rows: Vec<Worst> = (0..table.rows.len()).filter_map(|row| self.worst_of(row)).collect();
         rows.sort_by(|a, b| b.share.total_cmp(&a.share));
         let Some(best) = rows.first() else {
             return Some(Safest::NoRow);
@@ -104,17 +112,31 @@ impl Results {
                 ),
                 self.first_unmeasured()?.0.get(lang).to_owned(),
             ),
-            Safest::NoRow => (
-                say!(lang, "No row is safe here.", "这里没有一行是稳妥的。"),
-                say!(
-                    lang,
-                    "In some incident, each serves under half of its requests, or loses a confirmed write.",
-                    "每一行都在某种事故中只处理了不到一半的请求，或者丢失了已确认的写入。"
-                ),
-            ),
+            Safest::NoRow => (say!(lang, "No row is safe here.", "这里没有一行是稳妥的。"), self.why_no_row(lang)),
             Safest::Rows(rows) => return Some(self.naming(&rows, lang)),
         };
         Some(Sentence { lead, rest })
+    }
+
+    fn why_no_row(&self, lang: Lang) -> String {
+        let mut places = self.table().places();
+        let has_reloads = self.table().question.incidents.iter().any(|incident| incident.shows == Shows::SaveAndReload);
+        let requests = if has_reloads {
+            lang.pick("saves or of its reloads", "保存或读取")
+        } else {
+            lang.pick("requests", "请求")
+        };
+        let is_write_lost = places.any(|place| Figures::of(&self.cell(place).trials).count(Fate::Lost) > 0);
+        let lost = if is_write_lost {
+            lang.pick(", or loses a confirmed write", "，或者丢失了已确认的写入")
+        } else {
+            ""
+        };
+        say!(
+            lang,
+            "In some incident, each serves under half of its {requests}{lost}.",
+            "每一行都在某种事故中只处理了不到一半的{requests}{lost}。"
+        )
     }
 
     /// The phrases of these rows in the table's order. A row that was copied and not changed is named once.

@@ -97,6 +97,12 @@ pub(super) static QUESTION: Question = Question {
             "The crash is aimed just after a save is confirmed. At a random moment, it would lose a save less often.",
             "崩溃被特意安排在一次保存刚被确认之后。如果时机随机，丢失保存的情况会少一些。",
         ),
+        Text::new(
+            "Raft and Multi-Paxos usually replace a leader equally fast. Raft’s longest waits are those of the few \
+             runs in which a vote splits, and everybody waits for another timeout. In Paxos, ballots cannot tie.",
+            "Raft 和 Multi-Paxos 更换领导者的速度通常一样。Raft 最长的等待来自少数几次选票被瓜分的运行，那时大家都要再等一次超时。\
+             Paxos 的提案编号不会相同，所以没有平局。",
+        ),
         ONE_CLIENT,
         Text::new(
             "A run counts 16 requests, reloads and saves in turn. No reload is answered from a cache or under a lease.",

@@ -18,7 +18,7 @@ pub(super) static QUESTION: Question = Question {
         DELAY,
         param!("lag_ms", 1..=2_000 "ms", default: 200,
             label: ("Time of a message from S1 to S2", "S1 到 S2 一条消息的耗时"),
-            help: ("Only while that link lags.", "仅在这条链路变慢时。")),
+            help: ("Only while that link lags. So does the link to S4, if any.", "仅在这条链路变慢时。如果有 S4，到它的链路也一样慢。")),
         WAIT,
     ],
     sentence: Text::new(
@@ -44,7 +44,7 @@ pub(super) static QUESTION: Question = Question {
         Incident { id: "normal", title: NORMAL_DAY, shows: Shows::SaveAndReload },
         Incident {
             id: "lag",
-            title: Text::new("S1 to S2 takes {lag_ms}", "S1 到 S2 耗时 {lag_ms}"),
+            title: Text::new("S1 to S2 (and S4) takes {lag_ms}", "S1 到 S2（及 S4）耗时 {lag_ms}"),
             shows: Shows::SaveAndReload,
         },
         Incident { id: "one", title: Text::new("One replica is down", "一个副本宕机"), shows: Shows::SaveAndReload },
@@ -67,6 +67,11 @@ pub(super) static QUESTION: Question = Question {
             "消息的耗时是平均值的一半，再加一段指数分布的延迟。客户端到副本的距离与副本之间相同；客户端越远，读到旧数据的情况越少。",
         ),
         Text::new(
+            "Only R + W > N makes every reload meet the last confirmed save. Another row can return old data even if \
+             these runs show none.",
+            "只有 R + W > N 才能保证每次读取都遇到最近一次已确认的保存。其他的行即使在这些运行中没有读到旧数据，也仍有这种可能。",
+        ),
+        Text::new(
             "The last replicas are down, for the whole run. If S2 is among them, the user reloads through S1.",
             "宕机的是编号最大的副本，并且整次运行都不恢复。如果其中有 S2，用户就通过 S1 读取。",
         ),
@@ -85,7 +90,9 @@ fn quorums(row: &Values) -> [u64; 3] {
 fn name(row: &Values, lang: Lang) -> RowName {
     let [n, r, w] = quorums(row);
     let title = say!(lang, "N {n}, R {r}, W {w}", "N {n}，R {r}，W {w}");
-    let detail = say!(lang, "read {r} of {n}, write {w} of {n}", "{n} 个副本，读 {r} 个，写 {w} 个");
+    // A few hundred reloads need not meet the race that such a row can lose.
+    let risk = if r + w <= n { lang.pick("; reads can be old", "，可能读到旧数据") } else { "" };
+    let detail = say!(lang, "read {r} of {n}, write {w} of {n}{risk}", "{n} 个副本，读 {r} 个，写 {w} 个{risk}");
     RowName { phrase: title.clone(), title, detail }
 }
 
@@ -129,9 +136,13 @@ fn plan(case: &Case) -> Plan {
         let (Text { en, zh }, verb) = (listed(&down), if down.len() == 1 { "is" } else { "are" });
         Text::made(format!("{en} {verb} down."), format!("{zh} 宕机。"))
     } else if case.incident == "lag" && n > 1 {
-        script.add(delay, format!("latency S1>S2 fixed {}us", lag.0));
-        let lag = set_time(numbers.get("lag_ms"));
-        text!("Messages from S1 to S2 take {lag}.", "从 S1 到 S2 的消息耗时 {lag}。")
+        // With S2 alone behind, any R of 2 would find the save, whether or not the quorums overlap.
+        let behind: Vec<u64> = (2..=n).step_by(2).collect();
+        for replica in &behind {
+            script.add(delay, format!("latency S1>S{replica} fixed {}us", lag.0));
+        }
+        let (Text { en, zh }, lag) = (listed(&behind), set_time(numbers.get("lag_ms")));
+        Text::made(format!("Messages from S1 to {en} take {lag}."), format!("从 S1 到 {zh} 的消息耗时 {lag}。"))
     } else {
         NOTHING_FAILS
     };

@@ -5,10 +5,14 @@ use super::servers::{joined, listed, times};
 use crate::i18n::{Lang, Text, say, text};
 use crate::sim::Micros;
 use crate::what_if::listing::RAFT_SITES;
-use crate::what_if::{Case, Count, Incident, Plan, Question, RowName, Script, Shows, Theory, Values};
+use crate::what_if::{Case, Count, Incident, Plan, Question, RowName, Script, Shows, Theory, Values, set_time};
 use kit::param;
 
 const SAVES: u64 = 20;
+const THREE_SITES: Text = Text::new(
+    "To survive the loss of any site, no site may hold half of the servers or more. That takes three sites.",
+    "要容忍任何一个机房故障，每个机房的服务器都必须少于一半，这至少需要三个机房。",
+);
 
 #[rustfmt::skip]
 pub(super) static QUESTION: Question = Question {
@@ -22,8 +26,8 @@ pub(super) static QUESTION: Question = Question {
         param!("election_ms", 100..=5_000 "ms", default: 300,
             label: ("Election timeout, at least", "选举超时的下限"),
             help: (
-                "If ten messages between sites take longer, that time is used. etcd’s default is 1,000 ms.",
-                "如果机房之间消息耗时的十倍更长，就取那个值。etcd 的默认值是 1,000 ms。",
+                "With several sites, it is at least ten messages between them. etcd’s default is 1,000 ms.",
+                "有多个机房时，它至少是机房之间消息耗时的十倍。etcd 的默认值是 1,000 ms。",
             )),
     ],
     sentence: Text::new(
@@ -111,23 +115,37 @@ fn name(row: &Values, lang: Lang) -> RowName {
     RowName { title, detail, phrase }
 }
 
+/// The lesson has no even clusters, but arithmetic still answers what such a row asks.
 fn objection(_: &Values, row: &Values) -> Option<Text> {
-    match server_count(row) {
-        3 | 5 | 7 | 9 => None,
-        servers @ (4 | 6 | 8) => {
-            let fewer = servers - 1;
-            Some(text!(
-                "Raft runs on 3, 5, 7 or 9 servers here. {servers} would survive no more crashes than {fewer}. In two \
-                 equal sites, neither half would be a majority, so the loss of either would stop the cluster.",
-                "这里的 Raft 只能有 3、5、7 或 9 台服务器。{servers} 台能容忍的崩溃并不比 {fewer} 台多。\
-                 如果平分在两个机房，哪一半都不是多数派，任何一个机房故障都会使集群停止服务。"
-            ))
-        }
-        servers => Some(text!(
-            "Raft runs on 3, 5, 7 or 9 servers here, and this row has {servers}.",
-            "这里的 Raft 只能有 3、5、7 或 9 台服务器，而这一行有 {servers} 台。"
-        )),
+    let servers = server_count(row);
+    if matches!(servers, 3 | 5 | 7 | 9) {
+        return None;
     }
+    let refusal = text!(
+        "Raft runs on 3, 5, 7 or 9 servers here, and this row has {servers}.",
+        "这里的 Raft 只能有 3、5、7 或 9 台服务器，而这一行有 {servers} 台。"
+    );
+    if servers == 0 || !servers.is_multiple_of(2) {
+        return Some(refusal);
+    }
+    let (needed, left, fewer) = (servers::majority(servers), servers - largest(row).len() as u64, servers - 1);
+    let counts = text!(
+        "A majority of {servers} is {needed}, so they survive no more crashes than {fewer} would. The loss of the \
+         largest site would leave {left}.",
+        "{servers} 台的多数派是 {needed} 台，能容忍的崩溃并不比 {fewer} 台多。最大的机房故障后还剩 {left} 台。"
+    );
+    let outcome = if left >= needed {
+        Text::new("The cluster would go on.", "集群仍能继续服务。")
+    } else {
+        joined(&Text::new("The cluster would stop.", "集群会停止服务。"), &THREE_SITES)
+    };
+    Some(joined(&joined(&refusal, &counts), &outcome))
+}
+
+/// Ten messages between sites, if that is longer than the user's. Their distance is nothing to a row with one site.
+fn election_ms(Case { numbers, row, .. }: &Case) -> u64 {
+    let between_ms = if sites(row).len() > 1 { numbers.number("between_ms") } else { 0 };
+    numbers.number("election_ms").max(10 * between_ms)
 }
 
 fn leader(case: &Case) -> u64 {
@@ -157,9 +175,9 @@ fn named_sites(row: &Values) -> Vec<Vec<String>> {
 fn plan(case: &Case) -> Plan {
     let Case { numbers, row, .. } = case;
     let (between_ms, client_timeout_ms) = (numbers.number("between_ms"), numbers.number("client_timeout_ms"));
-    let election_ms = numbers.number("election_ms").max(10 * between_ms);
-    // The saves outlast a change of leader several times.
-    let period = Micros::from_ms(election_ms.max(client_timeout_ms / 2));
+    let election_ms = election_ms(case);
+    // The saves outlast a change of leader several times. Their pace is the same in every row.
+    let period = numbers.ms("election_ms").max(Micros::from_ms(client_timeout_ms / 2));
     let period = period.max(servers::period_min(numbers.ms("between_ms")));
     let from = times(WARM_UP + 1, period) + case.spread(Micros::ZERO, Micros::from_ms(election_ms / 2));
 
@@ -195,11 +213,20 @@ fn plan(case: &Case) -> Plan {
 
 fn caption(case: &Case) -> Text {
     let (leader, crashed) = (leader(case), crashed(case));
-    let leads = if largest(case.row).contains(&leader) {
+    let mut leads = if largest(case.row).contains(&leader) {
         text!("S{leader} leads, and is in the client’s site.", "领导者是 S{leader}，与客户端在同一个机房。")
     } else {
         text!("S{leader} leads, and is not in the client’s site.", "领导者是 S{leader}，与客户端不在同一个机房。")
     };
+    let election_ms = election_ms(case);
+    if election_ms > case.numbers.number("election_ms") {
+        let election = set_time(election_ms as i64);
+        let raised = text!(
+            "The sites are so far apart that the election timeout is raised to {election}.",
+            "机房相距较远，所以选举超时提高到了 {election}。"
+        );
+        leads = joined(&raised, &leads);
+    }
     let Text { en, zh } = listed(&crashed);
     let incident = match case.incident {
         "leader" => Text::new("It crashes.", "它随后崩溃。"),
@@ -220,11 +247,7 @@ fn caption(case: &Case) -> Text {
 fn theory(case: &Case) -> Option<Theory> {
     let mut theory = servers::without_majority(server_count(case.row), crashed(case).len() as u64)?;
     if case.incident == "site" {
-        let advice = Text::new(
-            "To survive the loss of any site, no site may hold half of the servers or more. That takes three sites.",
-            "要容忍任何一个机房故障，每个机房的服务器都必须少于一半，这至少需要三个机房。",
-        );
-        theory.reason = joined(&theory.reason, &advice);
+        theory.reason = joined(&theory.reason, &THREE_SITES);
     }
     Some(theory)
 }

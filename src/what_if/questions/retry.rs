@@ -223,11 +223,12 @@ fn plan(case: &Case) -> Plan {
         _ => Text::new("Nothing goes wrong, but some calls are slow.", "没有故障，只是有些调用比较慢。"),
     };
     let span = time(window);
+    let can_overload = case.row.number("attempts") * case.numbers.number("busy") >= 100;
     Plan {
         lesson: "retry",
         settings: settings(case, &traffic),
         script,
-        clients: Clients::Automatic { service: SERVICE, open_max: OPS_MAX },
+        clients: Clients::Automatic { service: SERVICE, open_max: OPS_MAX, can_overload },
         from,
         until: from + window,
         patience: lifetime,

@@ -34,7 +34,7 @@ fn plan(lesson: &'static str, settings: &str, acts: &[(u64, &str)], clients: Cli
 
 fn retry_plan(settings: &str, acts: &[(u64, &str)]) -> Plan {
     let settings = format!("latency_ms=1 budget=none breaker=none backup=off cache=off {settings}");
-    plan("retry", &settings, acts, Clients::Automatic { service: SERVICE, open_max: OPS_MAX })
+    plan("retry", &settings, acts, Clients::Automatic { service: SERVICE, open_max: OPS_MAX, can_overload: true })
 }
 
 fn history(trial: &Trial) -> Vec<Operation> {

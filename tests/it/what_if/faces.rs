@@ -26,7 +26,11 @@ fn trial(number: u8, counted: Counted) -> Trial {
 /// that incident. In the others, all are served.
 fn made_up(rows: usize, freeze: impl Fn(usize, usize) -> Vec<Request>) -> Results {
     let query: Vec<String> = (1..=rows).map(|row| format!("row={row}000,1")).collect();
-    let mut results = Results::new(table(&format!("retry?{}", query.join("&"))));
+    made_up_at(&query.join("&"), freeze)
+}
+
+fn made_up_at(query: &str, freeze: impl Fn(usize, usize) -> Vec<Request>) -> Results {
+    let mut results = Results::new(table(&format!("retry?{query}")));
     for (place, number) in results.wanted() {
         let each = if place.incident == 2 { freeze(place.row, number.into()) } else { serving(1000) };
         results.take(place, number, Ok(trial(number, Counted::Requests { each, messages: 9, calls: Some(1) })));
@@ -111,7 +115,7 @@ fn trials_that_differ_show_their_range_and_a_press_plays_the_middle_one() {
 #[test]
 fn a_service_stays_overloaded_if_most_trials_end_so() {
     let ending_badly = |trials| {
-        small_line(&made_up(1, |_, trial| {
+        small_line(&made_up_at("row=1000,3", |_, trial| {
             let mut last_quarter = serving(if trial < trials { 499 } else { 500 });
             last_quarter.iter_mut().for_each(|request| request.is_late_in_run = true);
             [requests(3000, Fate::Served), last_quarter].concat()

@@ -1,6 +1,7 @@
 //! The question `quorums`.
 
 use super::common::{assert_agrees_with_theory, figures, results, safest_rows};
+use netsplit::i18n::Lang;
 use netsplit::what_if::{Fate, Kind, Results};
 
 /// The shares of saves and of reloads that were answered in time, if only with old data.
@@ -42,6 +43,22 @@ fn without_overlap_some_reloads_are_old_and_all_behind_a_lagging_link() {
     let results = results("quorums");
     assert!((0.01..0.2).contains(&old(&results, 0, "normal")));
     assert_eq!(old(&results, 0, "lag"), 1.0);
+}
+
+#[test]
+fn five_replicas_without_overlap_show_old_reloads_too() {
+    let results = results("quorums?row=5,2,2&row=5,2,3&row=5,3,3");
+    assert!(old(&results, 0, "lag") > 0.1 && old(&results, 1, "lag") > 0.1);
+    assert_eq!(safest_rows(&results), [2]);
+    let warns = |row| results.table().name(row, Lang::En).detail.ends_with("reads can be old");
+    assert_eq!([0, 1, 2].map(warns), [true, true, false]);
+}
+
+#[test]
+fn a_row_whose_reloads_are_all_old_or_all_fail_is_not_safe() {
+    let sentence = results("quorums?row=3,1,1&row=3,3,1").sentence(Lang::En).unwrap();
+    assert_eq!(sentence.lead, "No row is safe here.");
+    assert_eq!(sentence.rest, "In some incident, each serves under half of its saves or of its reloads.");
 }
 
 #[test]

@@ -61,6 +61,23 @@ fn empty_sites_are_left_out_and_the_client_is_in_the_largest() {
 }
 
 #[test]
+fn only_rows_with_several_sites_get_a_longer_election_timeout_and_their_runs_say_so() {
+    let table = table("raft-sites?between_ms=150&row=5&row=3,2");
+    let [one, two] = [0, 1].map(|row| table.plan(place(&table, row, "leader"), 0));
+    assert!(one.settings.contains("election_min_ms=300 ") && !one.caption.en.contains("raised"));
+    assert!(two.settings.contains("election_min_ms=1500 ") && two.caption.en.contains("raised to 1.5 s"));
+    assert_eq!(one.until - one.from, two.until - two.from);
+}
+
+#[test]
+fn an_even_row_is_told_whether_it_would_survive_its_largest_site() {
+    let table = table("raft-sites?row=1,1&row=2,2&row=3,3&row=2,1,1&row=2,2,2");
+    let reasons = table.rows.iter().map(|row| (table.question.objection)(&table.numbers, row).unwrap());
+    let stops: Vec<bool> = reasons.map(|reason| reason.en.contains("The cluster would stop.")).collect();
+    assert_eq!(stops, [true, true, true, true, false]);
+}
+
+#[test]
 fn a_row_that_the_lesson_cannot_run_says_why() {
     let results = results("raft-sites?row=0&row=1&row=1,1&row=2,2&row=9,9,9");
     for place in results.table().places() {

@@ -27,6 +27,12 @@ fn a_short_queue_or_a_budget_ends_the_storm() {
 }
 
 #[test]
+fn a_timeout_below_the_time_of_a_call_serves_nothing_but_is_not_called_an_overload() {
+    let face = face(&results("retry?row=50,1"), 0, "normal");
+    assert_eq!((face.large.as_str(), face.small), ("0 %", None));
+}
+
+#[test]
 fn without_retries_the_service_has_caught_up_before_the_run_ends() {
     for numbers in ["freeze_ms=10000", "busy=90", "workers=1&queue=500&freeze_ms=5000"] {
         let figures = one_trial(&table(&format!("retry?row=600,1&{numbers}")), "freeze");
