@@ -56,6 +56,7 @@ export default {
         assert.equal(await shown(lesson, place), id);
       }
       const { options, answer, choose_all, reason } = all.find((it) => it.id === id);
+      if (place === 1) assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight), 'nothing to scroll to');
       if (place === 1) await press(lesson, 'a');
       await page.locator('[data-option]').first().focus();
       if (place === 1) await press(lesson, 'Shift+B');
