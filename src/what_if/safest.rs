@@ -11,7 +11,7 @@ use super::units::percent;
 use crate::i18n::{Lang, say};
 
 /// A row that serves this much less than the best is not its equal, however the single trials went.
-const EQUAL_WITHIN: f64 = 0.1;
+const EQUAL_WITHIN: f64 = 0.05;
 /// A row that serves less of its reloads, or of its other requests, in some incident is called safe by nobody.
 const SAFE_SHARE_MIN: f64 = 0.5;
 /// If more rows than this are safest, the sentence names the others, where that is shorter.
@@ -154,8 +154,8 @@ impl Results {
             let others = others.join(lang.pick("; and ", "”和“"));
             say!(lang, "Safest here: every row except {others}.", "除了“{others}”，其余各行在这里同样稳妥。")
         } else {
-            let named = named.join(lang.pick("; or ", "；或"));
-            say!(lang, "Safest here: {named}.", "这里最稳妥的是：{named}。")
+            let named = named.join(lang.pick("; or ", "”或“"));
+            say!(lang, "Safest here: {named}.", "这里最稳妥的是“{named}”。")
         };
         let least = rows.iter().map(|(_, share)| *share).fold(1.0, f64::min);
         let share = percent(least, lang);

@@ -1,6 +1,6 @@
 //! Where do Raft's servers go? A site is a group of nodes that are close to each other, and fail together.
 
-use super::servers::{self, LEADER_CRASHES, NORMAL_DAY, ONE_CLIENT, SAVES_SERVED, WAIT, WARM_UP};
+use super::servers::{self, NORMAL_DAY, ONE_CLIENT, SAVES_SERVED, WAIT, WARM_UP};
 use super::servers::{joined, listed, times};
 use crate::i18n::{Lang, Text, say, text};
 use crate::sim::Micros;
@@ -52,9 +52,10 @@ pub(super) static QUESTION: Question = Question {
     objection,
     incidents: &[
         Incident { id: "normal", title: NORMAL_DAY, shows: Shows::Median },
-        Incident { id: "leader", title: LEADER_CRASHES, shows: Shows::LongestWait },
         Incident { id: "two", title: Text::new("Two servers crash", "两台服务器崩溃"), shows: Shows::LongestWait },
-        Incident { id: "site", title: Text::new("Largest site fails", "最大的机房故障"), shows: Shows::LongestWait },
+        // Without this column, a second site would seem to be of no use.
+        Incident { id: "smallest", title: Text::new("Smallest site fails", "最小的机房故障"), shows: Shows::LongestWait },
+        Incident { id: "largest", title: Text::new("Largest site fails", "最大的机房故障"), shows: Shows::LongestWait },
     ],
     // Each of three or five servers leads equally often.
     trials: 15,
@@ -155,10 +156,10 @@ fn leader(case: &Case) -> u64 {
 fn crashed(case: &Case) -> Vec<u64> {
     let leader = leader(case);
     match case.incident {
-        "leader" => vec![leader],
         // The second is the server that the client tries next.
         "two" => vec![leader, leader % server_count(case.row).max(1) + 1],
-        "site" => largest(case.row),
+        "smallest" => sites(case.row).into_iter().rev().min_by_key(Vec::len).unwrap_or_default(),
+        "largest" => largest(case.row),
         _ => Vec::new(),
     }
 }
@@ -229,9 +230,8 @@ fn caption(case: &Case) -> Text {
     }
     let Text { en, zh } = listed(&crashed);
     let incident = match case.incident {
-        "leader" => Text::new("It crashes.", "它随后崩溃。"),
         "two" => Text::made(format!("{en} crash."), format!("{zh} 崩溃。")),
-        "site" => Text::made(format!("The site of {en} fails."), format!("{zh} 所在的机房发生故障。")),
+        "smallest" | "largest" => Text::made(format!("The site of {en} fails."), format!("{zh} 所在的机房发生故障。")),
         _ => return leads,
     };
     let servers = server_count(case.row);
@@ -246,7 +246,7 @@ fn caption(case: &Case) -> Text {
 
 fn theory(case: &Case) -> Option<Theory> {
     let mut theory = servers::without_majority(server_count(case.row), crashed(case).len() as u64)?;
-    if case.incident == "site" {
+    if case.incident != "two" {
         theory.reason = joined(&theory.reason, &THREE_SITES);
     }
     Some(theory)

@@ -1,6 +1,6 @@
 //! Which election timeout? A short one replaces a dead leader sooner, and also deposes a live one.
 
-use super::servers::{self, DELAY, LEADER_CRASHES, NORMAL_DAY, NOTHING_FAILS, ONE_CLIENT};
+use super::servers::{self, DELAY, NORMAL_DAY, NOTHING_FAILS, ONE_CLIENT};
 use super::servers::{SAVES_SERVED, WAIT, WARM_UP, times};
 use crate::i18n::{Lang, Text, say, text};
 use crate::sim::Micros;
@@ -47,7 +47,7 @@ pub(super) static QUESTION: Question = Question {
     objection,
     incidents: &[
         Incident { id: "normal", title: NORMAL_DAY, shows: Shows::Median },
-        Incident { id: "leader", title: LEADER_CRASHES, shows: Shows::LongestWait },
+        Incident { id: "leader", title: Text::new("Leader crashes", "领导者崩溃"), shows: Shows::LongestWait },
         Incident {
             id: "slow",
             title: Text::new("Slow network: {slow_ms} a message", "网络变慢：每条消息 {slow_ms}"),

@@ -102,8 +102,8 @@ pub(super) static QUESTION: Question = Question {
             "客户端会接受之前某次尝试迟到的答复；用户不再等待时，它就停止尝试。等待时间带完全抖动。没有断路器，也没有降级。幂等键保证重试是安全的。",
         ),
         Text::new(
-            "The retry budget is gRPC’s. Each client has a reserve of five failures before it applies.",
-            "重试预算采用 gRPC 的做法。每个客户端有五次失败的余量，用完后预算才起作用。",
+            "If a row has a retry budget, it is gRPC’s. Each client has a reserve of five failures before it applies.",
+            "如果某一行设了重试预算，它采用 gRPC 的做法。每个客户端有五次失败的余量，用完后预算才起作用。",
         ),
         Text::new(
             "The share after a freeze depends on how long one counts. A run counts from the start of the freeze, for \

@@ -36,7 +36,6 @@ pub(super) const fn client_timeout(default: i64) -> Param {
 
 pub(super) const SAVES_SERVED: Text = Text::new("Saves served within {wait_ms}", "在 {wait_ms} 内完成的保存");
 pub(super) const NORMAL_DAY: Text = Text::new("Normal day", "平常");
-pub(super) const LEADER_CRASHES: Text = Text::new("Leader crashes", "领导者崩溃");
 pub(super) const NOTHING_FAILS: Text = Text::new("Nothing goes wrong.", "没有故障。");
 
 pub(super) const ONE_CLIENT: Text = Text::new(

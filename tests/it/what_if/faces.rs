@@ -94,8 +94,8 @@ fn a_longest_wait_is_shown_only_if_no_request_failed() {
     let small_line = |served| {
         let mut results = Results::new(table("raft-sites"));
         let counted = Counted::Requests { each: serving(served), messages: 9, calls: None };
-        results.take(place(results.table(), 0, "leader"), 0, Ok(trial(0, counted)));
-        face(&results, 0, "leader").small.unwrap()
+        results.take(place(results.table(), 0, "two"), 0, Ok(trial(0, counted)));
+        face(&results, 0, "two").small.unwrap()
     };
     assert_eq!([1000, 999].map(small_line), ["waits 80 ms", "1 of 1000 failed"]);
 }
@@ -147,6 +147,7 @@ fn a_row_that_is_beaten_in_under_four_fifths_of_the_trials_is_an_equal_unless_it
     let best = [970; 5];
     assert_eq!(safest_rows(&rows_serving(&[[960, 960, 960, 960, 980], best])), [1]);
     assert_eq!(safest_rows(&rows_serving(&[[950, 950, 950, 970, 980], best])), [0, 1]);
+    assert_eq!(safest_rows(&rows_serving(&[[500, 1000, 1000, 1000, 1000], best])), [1]);
     assert_eq!(safest_rows(&rows_serving(&[[200, 1000, 1000, 1000, 1000], best])), [1]);
 }
 

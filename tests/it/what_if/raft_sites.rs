@@ -5,7 +5,7 @@ use netsplit::i18n::Lang;
 use netsplit::what_if::{Figures, Results};
 
 fn shares(results: &Results, row: usize) -> [f64; 4] {
-    ["normal", "leader", "two", "site"].map(|incident| served(results, row, incident))
+    ["normal", "two", "smallest", "largest"].map(|incident| served(results, row, incident))
 }
 
 #[test]
@@ -15,9 +15,9 @@ fn all_is_served_where_a_majority_is_left_and_nothing_elsewhere() {
     assert_agrees_with_theory(&defaults, 0.0);
     // Split votes now and then outlast the 2 s that users wait by default.
     let results = results("raft-sites?wait_ms=5000");
-    assert_eq!(shares(&results, 0), [1.0, 1.0, 1.0, 0.0], "5");
+    assert_eq!(shares(&results, 0), [1.0, 1.0, 0.0, 0.0], "5");
     assert_eq!(shares(&results, 1), [1.0, 1.0, 1.0, 0.0], "3 + 2");
-    assert_eq!(shares(&results, 2), [1.0, 1.0, 0.0, 1.0], "1 + 1 + 1");
+    assert_eq!(shares(&results, 2), [1.0, 0.0, 1.0, 1.0], "1 + 1 + 1");
     assert_eq!(shares(&results, 3), [1.0, 1.0, 1.0, 1.0], "2 + 2 + 1");
 }
 
@@ -52,7 +52,7 @@ fn a_save_takes_a_round_trip_to_the_leader_and_one_to_its_median_follower() {
 fn empty_sites_are_left_out_and_the_client_is_in_the_largest() {
     let table = table("raft-sites?row=2,0,3");
     assert_eq!(table.name(0, Lang::En).phrase, "5 servers in 2 sites (2 + 3)");
-    let plan = table.plan(place(&table, 0, "site"), 0);
+    let plan = table.plan(place(&table, 0, "largest"), 0);
     assert_eq!(plan.sites, [vec!["S1", "S2"], vec!["S3", "S4", "S5", "C1"]]);
     assert_eq!(
         plan.caption.en,
@@ -63,7 +63,7 @@ fn empty_sites_are_left_out_and_the_client_is_in_the_largest() {
 #[test]
 fn only_rows_with_several_sites_get_a_longer_election_timeout_and_their_runs_say_so() {
     let table = table("raft-sites?between_ms=150&row=5&row=3,2");
-    let [one, two] = [0, 1].map(|row| table.plan(place(&table, row, "leader"), 0));
+    let [one, two] = [0, 1].map(|row| table.plan(place(&table, row, "two"), 0));
     assert!(one.settings.contains("election_min_ms=300 ") && !one.caption.en.contains("raised"));
     assert!(two.settings.contains("election_min_ms=1500 ") && two.caption.en.contains("raised to 1.5 s"));
     assert_eq!(one.until - one.from, two.until - two.from);

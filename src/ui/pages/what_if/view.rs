@@ -64,11 +64,12 @@ impl View<'_> {
             }
         };
         let voting = LessonRoute::start("voting").hash_with(&format!("{MEASURE}=1"));
+        let others = lang.pick("Other questions", "其他问题");
+        let face = html! { <>{ icon(Sign::Unfold) }<span class="what-if__others">{ others }</span></> };
         html! {
             <div class="what-if__title">
                 <h1>{ here.title.get(lang) }</h1>
-                <Dropdown role="questions" class="btn btn--quiet btn--icon" face={icon(Sign::Unfold)}
-                    label={lang.pick("Other questions", "其他问题")}>
+                <Dropdown role="questions" class="btn btn--quiet btn--icon" {face} label={others}>
                     <>{ for LISTED.into_iter().map(entry) }</>
                     <a class="btn btn--quiet" href={voting}>
                         { lang.pick("How many modules should vote?", "用几个模块表决？") }
