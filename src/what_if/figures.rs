@@ -59,8 +59,8 @@ impl Figures {
     /// as the slowest, so there is none if too many failed.
     fn percentile(&self, percent: usize) -> Option<Micros> {
         let mut times: Vec<Micros> = self.requests.iter().filter_map(|request| request.took).collect();
-        times.sort_unstable();
-        times.get((self.requests.len() * percent).div_ceil(100).checked_sub(1)?).copied()
+        let rank = (self.requests.len() * percent).div_ceil(100).checked_sub(1)?;
+        (rank < times.len()).then(|| *times.select_nth_unstable(rank).1)
     }
 
     /// The median time.

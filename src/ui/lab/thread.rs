@@ -53,6 +53,12 @@ pub const WHAT_IF: &str = "what-if";
 /// A thread that is silent for this long counts as dead: a browser reports nothing when it ends one.
 const SILENCE_MS_MAX: u32 = 60_000;
 
+/// How many workers can run at once.
+pub fn cores() -> u32 {
+    let reported = web_sys::window().map_or(1.0, |window| window.navigator().hardware_concurrency());
+    (reported as u32).max(1)
+}
+
 /// A running worker. Dropping this terminates it.
 pub struct Thread {
     worker: Worker,

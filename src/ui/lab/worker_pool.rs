@@ -7,7 +7,7 @@
 //! index `first` makes the runs `first`, `first + stride`, and so on.
 
 use super::background::{Hunt, Said, Task};
-use super::thread::{Part, Thread, Word};
+use super::thread::{Part, Thread, Word, cores};
 use crate::session::{HuntProgress, Scouted, Scouting};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
@@ -19,10 +19,9 @@ type Threads = RefCell<Vec<Thread>>;
 
 /// How many threads share a hunt: one for each core, or just one if it is only exhaustive (`is_every`).
 pub fn size(hunt: &Hunt) -> u32 {
-    let cores = web_sys::window().map_or(1.0, |window| window.navigator().hardware_concurrency());
     match hunt.is_every {
         true => 1,
-        false => (cores as u32).min(THREADS_MAX).min(hunt.runs_max),
+        false => cores().min(THREADS_MAX).min(hunt.runs_max),
     }
 }
 

@@ -1,9 +1,9 @@
 //! The page's state, and what each press does to it.
 
-use super::filling::Filling;
+use super::filling::{Delivery, Filling};
 use super::form::{Field, Typing};
 use super::view::View;
-use super::work::{self, Batch};
+use super::work;
 use super::{address, table};
 use crate::i18n::Lang;
 use crate::session::Param;
@@ -32,7 +32,7 @@ pub enum Form {
 pub enum Msg {
     Navigated,
     LessonsHere,
-    Batch(Option<Batch>),
+    Delivery(Delivery),
     TryAgain,
     Type(Field, String),
     TypingPaused,
@@ -116,7 +116,7 @@ impl Component for Controller {
             Msg::Navigated if is_own_address() => self.arrive(),
             Msg::Navigated => return false,
             Msg::LessonsHere => {}
-            Msg::Batch(batch) => self.filling.take(batch),
+            Msg::Delivery(delivery) => self.filling.take(delivery),
             Msg::TryAgain => {
                 self.filling.has_failed = false;
                 self.focus_next = Some(table::selector(Place { row: 0, incident: 0 }));
@@ -166,15 +166,15 @@ fn is_own_address() -> bool {
 }
 
 impl Controller {
-    /// The page fetches them before the worker does, since only what the page loads is kept for offline use.
+    /// The page fetches them before the workers do, since only what the page loads is kept for offline use.
     pub fn has_lessons(&self) -> bool {
         work::lessons(self.filling.table().question).iter().all(|chunk| chunk.is_here())
     }
 
-    /// Keeps the worker busy, and lets the open cell play once it is final.
+    /// Keeps the workers busy, and lets the open cell play once it is final.
     fn go_on(&mut self, ctx: &Context<Self>) {
         if self.has_lessons() {
-            self.filling.work(self.cell, ctx.link().callback(Msg::Batch));
+            self.filling.work(self.cell, &ctx.link().callback(Msg::Delivery));
         }
         let results = &self.filling.results;
         if !self.cell.is_some_and(|place| results.is_final(place)) {

@@ -1,8 +1,8 @@
-//! Has the worker fill a table, and keeps the words of its cells, since they take too long to work out at each render.
+//! Has workers fill a table, and keeps the words of its cells, since they take too long to work out at each render.
 
 use super::work::{Batch, Order};
 use crate::i18n::Lang;
-use crate::ui::lab::thread::Thread;
+use crate::ui::lab::thread::{Thread, cores};
 use crate::what_if::{Face, Place, Results, Safest, Sentence, Table};
 use std::rc::Rc;
 use yew::Callback;
@@ -14,6 +14,19 @@ fn in_lang<T>([en, zh]: &Both<T>, lang: Lang) -> Option<&T> {
     lang.pick(en, zh).as_ref()
 }
 
+/// Each worker has its own copy of the wasm.
+const WORKERS_MAX: u32 = 4;
+
+/// A worker's number and its batch. `None` says that it has failed.
+pub type Delivery = (usize, Option<Batch>);
+
+#[derive(Default)]
+struct Worker {
+    thread: Option<Thread>,
+    /// The table on which it is busy.
+    ordered: Option<Table>,
+}
+
 pub struct Filling {
     pub results: Rc<Results>,
     pub has_failed: bool,
@@ -22,9 +35,8 @@ pub struct Filling {
     /// The sentence of the last complete table. It keeps its room on the page while the next is filled.
     sentence: Both<Sentence>,
     safest_rows: Vec<usize>,
-    thread: Option<Thread>,
-    /// The table on which the worker is busy.
-    ordered: Option<Table>,
+    /// Only one until its first batch has come, so that the others find its files in the cache.
+    workers: Vec<Worker>,
 }
 
 impl Filling {
@@ -35,8 +47,7 @@ impl Filling {
             has_failed: false,
             sentence: Both::default(),
             safest_rows: Vec::new(),
-            thread: None,
-            ordered: None,
+            workers: vec![Worker::default()],
         }
     }
 
@@ -80,32 +91,41 @@ impl Filling {
         self.judge();
     }
 
-    /// Gives the worker its next order, if it is free and there is one. The trials of `urgent` come first.
-    pub fn work(&mut self, urgent: Option<Place>, on_batch: Callback<Option<Batch>>) {
-        if self.ordered.is_some() || self.has_failed || self.is_complete() {
-            return;
+    /// Gives each free worker the trials that its share of the cells lacks. Those of `urgent` come first.
+    pub fn work(&mut self, urgent: Option<Place>, on_delivery: &Callback<Delivery>) {
+        let (table, count) = (self.results.table(), self.workers.len());
+        for (number, worker) in self.workers.iter_mut().enumerate() {
+            if worker.ordered.is_some() || self.has_failed {
+                continue;
+            }
+            let mut wanted = self.results.wanted();
+            // Diagonals spread both a costly row and a costly incident over the workers.
+            wanted.retain(|(place, _)| (place.row + place.incident) % count == number);
+            if wanted.iter().any(|(place, _)| Some(*place) == urgent) {
+                wanted.retain(|(place, _)| Some(*place) == urgent);
+            }
+            if wanted.is_empty() {
+                continue;
+            }
+            let order = Order { hash: table.hash(None), wanted };
+            match &worker.thread {
+                Some(thread) => thread.order(&order.bytes()),
+                None => worker.thread = order.start(on_delivery.reform(move |batch| (number, batch))),
+            }
+            self.has_failed = worker.thread.is_none();
+            worker.ordered = (!self.has_failed).then(|| table.clone());
         }
-        let mut wanted = self.results.wanted();
-        if urgent.is_some_and(|place| !self.results.is_final(place)) {
-            wanted.retain(|(place, _)| Some(*place) == urgent);
-        }
-        let order = Order { hash: self.table().hash(None), wanted };
-        match &self.thread {
-            Some(thread) => thread.order(&order.bytes()),
-            None => self.thread = order.start(on_batch),
-        }
-        self.has_failed = self.thread.is_none();
-        self.ordered = (!self.has_failed).then(|| self.table().clone());
     }
 
-    /// Takes the worker's answer, unless the table has changed since the order. `None` says that the worker failed.
-    pub fn take(&mut self, batch: Option<Batch>) {
-        let ordered = self.ordered.take();
+    /// Takes a worker's answer, unless the table has changed since the order.
+    pub fn take(&mut self, (number, batch): Delivery) {
+        let ordered = self.workers[number].ordered.take();
         let Some(batch) = batch else {
-            self.thread = None;
+            self.workers[number].thread = None;
             self.has_failed = true;
             return;
         };
+        self.workers.resize_with(cores().min(WORKERS_MAX) as usize, Worker::default);
         if ordered.as_ref() != Some(self.table()) {
             return;
         }

@@ -5,7 +5,7 @@
 
 use super::work::{Done, Job, Order, instances};
 use crate::ui::browser::python::THREADS_INSTANCES;
-use crate::ui::lab::thread::{OF_WORKSHOP, Thread, Word};
+use crate::ui::lab::thread::{OF_WORKSHOP, Thread, Word, cores};
 use crate::ui::model::seed_queue::{Outcome, SeedQueue};
 use std::rc::Rc;
 use workshop::{Assignment, RUNS_DEFAULT, Report};
@@ -90,9 +90,8 @@ impl WorkerPool {
     /// One worker for each core, within the browser's limit on WebAssembly memories. A worker needs one for each
     /// interpreter, and one for itself.
     fn size(&self) -> usize {
-        let cores = web_sys::window().map_or(1.0, |it| it.navigator().hardware_concurrency());
         let threads_max = THREADS_INSTANCES / (instances(self.assignment) + 1);
-        (cores as usize).clamp(1, threads_max.into())
+        (cores() as usize).clamp(1, threads_max.into())
     }
 
     pub fn new(assignment: &'static Assignment, on_done: Callback<(usize, Option<Done>)>) -> Self {
