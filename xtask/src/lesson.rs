@@ -84,8 +84,8 @@ pub fn write(tree: &Tree, id: &str) -> Result<(), String> {
     add(tree, id)?;
     let package = format!("lesson-{id}");
     // The formatting depends on the names that were substituted.
-    if let Some(arguments) = setup::rustfmt(tree) {
-        run::stream(tree.command("cargo").args(arguments).args(["--package", &package]))?;
+    if setup::has_rustfmt(tree) {
+        run::stream(tree.command("cargo").args(["fmt", "--package", &package]))?;
     }
     record(tree, id)?;
     run::say(&format!(

@@ -5,7 +5,7 @@
 //! depends on little: it is the first thing that a newcomer's machine compiles.
 //!
 //! Code map: `args` parses the request, `setup` prepares the machine, and `serve`, `bundle` and `test` do the work.
-//! Decisions are made by pure functions with tests alongside (`args`, `budget`, `setup::toolchain`)
+//! Decisions are made by pure functions with tests alongside (`args`, `budget`, `plan`)
 //! and carried out through `run`.
 
 mod args;

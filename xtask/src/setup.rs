@@ -1,8 +1,7 @@
 //! Set-up: installs a task's prerequisites on this machine, first announcing each one and why it is needed.
 //!
 //! Each step first looks whether there is anything to do, so a task runs all the steps that it needs,
-//! each time. A compiler for wasm comes from rustup, or, on closed networks where only package registries
-//! can be reached, from Debian; `toolchain` decides which.
+//! each time.
 
 mod apt;
 pub mod browser;
@@ -14,7 +13,6 @@ pub mod python;
 pub mod small_std;
 pub mod toolchain;
 mod tools;
-mod wasm_std;
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -25,7 +23,7 @@ use crate::workshop;
 
 use browser::{CHROME, FIREFOX};
 use catalog::{BINARYEN, BINDGEN_ALONE, SPLITTER, TRUNK, WASM_BINDGEN};
-pub use lints::rustfmt;
+pub use lints::has_rustfmt;
 
 /// Something that a task needs on the machine. Later ones are installed with the help of earlier ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

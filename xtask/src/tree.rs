@@ -72,10 +72,6 @@ impl Tree {
     }
 
     /// A command that runs in the top folder and sees the project's tools first.
-    ///
-    /// The cargo that started this program was selected before set-up ran, and passes that selection on to its
-    /// children. Without these variables, rustup selects again and uses the toolchain chosen by set-up. A
-    /// toolchain that the user named is passed on.
     pub fn command(&self, program: &str) -> Command {
         let mut command = Command::new(on_system(program, consts::OS));
         command.current_dir(&self.top).env("PATH", self.search_path());
@@ -83,18 +79,9 @@ impl Tree {
         if program == "trunk" {
             set_no_color(&mut command, env::var_os("NO_COLOR"));
         }
-        let is_named = is_toolchain_named();
         for (name, _) in env::vars_os() {
-            if name.to_str().is_some_and(|name| is_withheld(name, is_named)) {
+            if name.to_str().is_some_and(is_of_outer_cargo) {
                 command.env_remove(&name);
-            }
-        }
-        for name in ["LD_LIBRARY_PATH", "DYLD_FALLBACK_LIBRARY_PATH"] {
-            if let Some(list) = env::var_os(name) {
-                match joined(env::split_paths(&list).filter(|p| !is_of_a_toolchain(p))) {
-                    Some(kept) => command.env(name, kept),
-                    None => command.env_remove(name),
-                };
             }
         }
         command
@@ -138,7 +125,7 @@ impl Tree {
         };
         let own = catalog::ALL.into_iter().flat_map(places);
         let folders = own.filter(|folder| folder.is_dir()).chain(users_folders());
-        joined(folders).unwrap_or_else(|| env::var_os("PATH").unwrap_or_default())
+        env::join_paths(folders).unwrap_or_else(|_| env::var_os("PATH").unwrap_or_default())
     }
 }
 
@@ -188,32 +175,6 @@ fn on_system<'a>(program: &'a str, os: &str) -> &'a str {
     }
 }
 
-fn joined(paths: impl Iterator<Item = PathBuf>) -> Option<OsString> {
-    let paths: Vec<PathBuf> = paths.collect();
-    if paths.is_empty() {
-        return None;
-    }
-    env::join_paths(paths).ok()
-}
-
-/// Whether the user named the toolchain, as in `cargo +1.95.0 xtask` or with `RUSTUP_TOOLCHAIN`.
-pub fn is_toolchain_named() -> bool {
-    env::var("RUSTUP_TOOLCHAIN_SOURCE").is_ok_and(|source| is_users_choice(&source))
-}
-
-/// Whether this is rustup's word for a toolchain from the command line or from the environment.
-fn is_users_choice(source: &str) -> bool {
-    matches!(source, "cli" | "env")
-}
-
-/// Whether children must not see this variable.
-fn is_withheld(name: &str, is_toolchain_named: bool) -> bool {
-    match name {
-        "RUSTUP_TOOLCHAIN" | "RUSTUP_TOOLCHAIN_SOURCE" => !is_toolchain_named,
-        _ => is_of_outer_cargo(name),
-    }
-}
-
 /// Whether cargo or rustup set this variable for the program that they started, this one.
 fn is_of_outer_cargo(name: &str) -> bool {
     const NAMES: [&str; 6] =
@@ -221,29 +182,15 @@ fn is_of_outer_cargo(name: &str) -> bool {
     NAMES.contains(&name) || name.starts_with("CARGO_PKG_") || name.starts_with("CARGO_MANIFEST_")
 }
 
-/// Whether the outer cargo put this folder on the library path, for the toolchain it belongs to.
-fn is_of_a_toolchain(folder: &Path) -> bool {
-    folder == Path::new("/usr/lib")
-        || folder.components().any(|part| ["toolchains", "rustlib", "target"].iter().any(|n| part.as_os_str() == *n))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
-    fn the_outer_toolchain_does_not_leak_into_children() {
-        for name in ["RUSTUP_TOOLCHAIN", "CARGO", "CARGO_PKG_NAME", "CARGO_MANIFEST_DIR"] {
-            assert!(is_withheld(name, false), "{name}");
+    fn the_outer_cargos_variables_do_not_leak_into_children() {
+        for name in ["CARGO", "CARGO_PKG_NAME", "CARGO_MANIFEST_DIR"] {
+            assert!(is_of_outer_cargo(name), "{name}");
         }
-    }
-
-    #[test]
-    fn a_toolchain_that_the_user_named_is_passed_on() {
-        for (source, is_passed) in [("cli", true), ("env", true), ("default", false), ("path-override", false)] {
-            assert_eq!(!is_withheld("RUSTUP_TOOLCHAIN", is_users_choice(source)), is_passed, "{source}");
-        }
-        assert!(is_withheld("CARGO", true));
     }
 
     #[test]
@@ -265,15 +212,8 @@ mod tests {
 
     #[test]
     fn what_the_user_set_is_kept() {
-        for name in ["CARGO_HOME", "CARGO_TARGET_DIR", "RUSTUP_HOME", "RUSTUP_DIST_SERVER", "PATH"] {
+        for name in ["CARGO_HOME", "CARGO_TARGET_DIR", "RUSTUP_HOME", "RUSTUP_TOOLCHAIN", "PATH"] {
             assert!(!is_of_outer_cargo(name), "{name}");
         }
-    }
-
-    #[test]
-    fn only_the_folders_of_toolchains_leave_the_library_path() {
-        assert!(is_of_a_toolchain(Path::new("/opt/a/.rustup/toolchains/stable/lib")));
-        assert!(is_of_a_toolchain(Path::new("/usr/lib/rustlib/x86_64/lib")));
-        assert!(!is_of_a_toolchain(Path::new("/opt/cuda/lib")));
     }
 }

@@ -8,9 +8,6 @@ use std::time::{Duration, Instant};
 use crate::run;
 use crate::tree::Tree;
 
-/// Debian's Rust for the web: compiler, standard library's sources, linker's name, clippy.
-pub const RUST: [&str; 5] = ["rustc-web", "cargo-web", "rust-web-src", "rust-web-llvm", "rust-web-clippy"];
-
 /// How long to wait while another program holds one of apt's locks. A new system's first update can take minutes.
 const LOCK_WAIT_MAX: Duration = Duration::from_secs(10 * 60);
 /// The time between two tries.
@@ -20,7 +17,7 @@ const LOCK_PAUSE: Duration = Duration::from_secs(5);
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Distribution {
     Debian,
-    /// It has Debian's fonts and WebKit, but neither its Rust nor its browsers, which are snaps there.
+    /// It has Debian's fonts and WebKit, but not its browsers, which are snaps there.
     Ubuntu,
     Other,
 }
@@ -86,18 +83,8 @@ fn missing<'a>(packages: &[&'a str], known: &str) -> Vec<&'a str> {
     names.filter(|name| !is_installed(name)).collect()
 }
 
-/// The package of the linker that a compiler needs, from the output of `rustc -vV`.
-///
-/// Debian's `rust-lld` is a link to `lld-N`, where N is the compiler's LLVM, and the package that
-/// holds the link does not depend on the one that holds the linker.
-pub fn linker(version: &str) -> Option<String> {
-    let llvm = version.lines().find_map(|line| line.strip_prefix("LLVM version: "))?;
-    let major = llvm.split('.').next()?;
-    Some(format!("lld-{major}"))
-}
-
 /// A command with the rights of root, through sudo if need be.
-pub fn as_root(tree: &Tree, program: &str) -> Result<Command, String> {
+fn as_root(tree: &Tree, program: &str) -> Result<Command, String> {
     if run::ask(tree.command("id").arg("-u")).is_some_and(|id| id.trim() == "0") {
         return Ok(tree.command(program));
     }
@@ -186,16 +173,8 @@ mod tests {
 
     #[test]
     fn only_what_is_not_installed_is_missing() {
-        let known = "installed rustc-web\nconfig-files cargo-web\n";
-        let missing = missing(&["rustc-web", "cargo-web", "rust-web-src"], known);
-        assert_eq!(missing, ["cargo-web", "rust-web-src"]);
-    }
-
-    #[test]
-    fn the_linker_follows_the_compilers_llvm() {
-        let version = "rustc 1.96.0\nrelease: 1.96.0\nLLVM version: 22.1.8\n";
-        assert_eq!(linker(version).as_deref(), Some("lld-22"));
-        assert_eq!(linker("rustc 1.96.0\n"), None);
+        let known = "installed curl\nconfig-files chromium\n";
+        assert_eq!(missing(&["curl", "chromium", "xvfb"], known), ["chromium", "xvfb"]);
     }
 
     #[cfg(unix)]

@@ -12,7 +12,6 @@ use crate::tree::Tree;
 /// The variable that lets a stable compiler take the options.
 pub const ALLOWED: &str = "RUSTC_BOOTSTRAP";
 pub const FOR_CARGO: [&str; 2] = ["-Zbuild-std=std,panic_abort", "-Zbuild-std-features=optimize_for_size"];
-/// These options need Rust 1.92 or later.
 pub const FOR_RUSTC: [&str; 2] = ["-Zunstable-options", "-Cpanic=immediate-abort"];
 
 /// Has rustup install the sources, if the compiler can use them.

@@ -84,7 +84,7 @@ pub fn is_there(tree: &Tree, tool: &Tool) -> bool {
         }
 }
 
-/// The version in the output of `--version`: `trunk 0.21.14`, `wasm-bindgen 0.2.1 (1a2b3c)` or `v20.11.0`.
+/// The version in the output of `--version`: `trunk 0.21.14`, `wasm-bindgen 0.2.1 (1a2b3c)` or `v26.0.0`.
 fn parse_version(text: &str) -> Vec<u32> {
     let version = text.trim_start_matches(|letter: char| !letter.is_ascii_digit());
     let parts = version.trim_end().split(['.', '-', '+', ' ']).take(3);
@@ -177,11 +177,11 @@ mod tests {
     }
 
     #[test]
-    fn the_node_of_debian_12_is_too_old() {
+    fn a_node_before_26_is_too_old() {
         let Accepts::AtLeast(oldest) = NODE.accepts else {
             panic!("a newer Node will do");
         };
         let will_do = |version| parse_version(version) >= parse_version(oldest);
-        assert_eq!(["v18.20.4\n", "v20.10.0\n", "v20.11.0\n"].map(will_do), [false, false, true]);
+        assert_eq!(["v25.9.0\n", "v26.0.0\n", "v27.1.0\n"].map(will_do), [false, true, true]);
     }
 }

@@ -13,13 +13,12 @@ use crate::tree::Tree;
 const BINDGEN_MANIFEST: &str = "--manifest-path=xtask/bindgen/Cargo.toml";
 
 pub fn format(tree: &Tree, _: &Scope) -> StageResult {
-    let Some(arguments) = setup::rustfmt(tree) else {
+    if !setup::has_rustfmt(tree) {
         return Err("rustfmt is missing".to_owned()).into();
-    };
-    let check = |packages: &[&str]| run::stream(tree.command("cargo").args(arguments).args(packages).arg("--check"));
-    let done = check(&["--all"]).and_then(|()| check(&[BINDGEN_MANIFEST]));
-    let with_advice = |problem| format!("{problem}; `cargo {} --all` mends it", arguments.join(" "));
-    done.map_err(with_advice).into()
+    }
+    let check = |packages: &str| run::stream(tree.command("cargo").args(["fmt", packages, "--check"]));
+    let done = check("--all").and_then(|()| check(BINDGEN_MANIFEST));
+    done.map_err(|problem| format!("{problem}; `cargo fmt --all` mends it")).into()
 }
 
 /// A command whose cargo compiles the project's crates with clippy, which is the compiler with more warnings. Tests and
