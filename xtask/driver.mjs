@@ -2,14 +2,16 @@
 //
 //     node xtask/driver.mjs CHROME FOLDER [MIRROR]
 //
-// package.json overrides yauzl, with which the library unpacks: on Node 26, versions before 3.3.1 stall on large files.
+// The library unpacks with yauzl where the system has no unzip, so package.json lists that too.
 
 import { spawnSync } from 'node:child_process';
+import { setGlobalProxyFromEnv } from 'node:http';
 import { Browser, detectBrowserPlatform, getInstalledBrowsers, install, resolveBuildId, uninstall } from '@puppeteer/browsers';
 import { chromium } from 'playwright-core';
 
 const [executablePath, cacheDir, baseUrl] = process.argv.slice(2);
 const browser = Browser.CHROMEDRIVER;
+setGlobalProxyFromEnv();
 
 /** Chrome for Windows prints no version, so it is started and asked. */
 async function chromeVersion() {

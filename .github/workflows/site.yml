@@ -15,7 +15,7 @@ concurrency:
   cancel-in-progress: ${{ github.ref != 'refs/heads/main' }}
 
 env:
-  RUST: 1.95.0
+  RUST: 1.100.1
 
 jobs:
   test:

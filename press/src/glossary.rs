@@ -270,7 +270,7 @@ fn forms(cell: &str) -> Result<Vec<Form>, String> {
     }
     let form = |part: &str| {
         let part = part.trim();
-        let inside = part.strip_prefix('(').and_then(|rest| rest.strip_suffix(')'));
+        let inside = part.strip_circumfix('(', ')');
         let words = inside.unwrap_or(part);
         if words.is_empty() || words.contains(['(', ')', '{', '}', '，', '（', '）']) {
             return Err(format!(

@@ -158,8 +158,8 @@ fn is_module(name: &str) -> bool {
 /// The module in the ZIP of a site.
 fn module_in_zip(zip: &[u8]) -> io::Result<Vec<u8>> {
     let mut archive = ZipArchive::new(Cursor::new(zip))?;
-    let is_module_path = |name: &&str| name.strip_prefix("workshop/").is_some_and(is_module);
-    let name = archive.file_names().find(is_module_path).map(str::to_owned);
+    let is_module_path = |name: &String| name.strip_prefix("workshop/").is_some_and(is_module);
+    let name = archive.file_names().flatten().map(String::from).find(is_module_path);
     let file = archive.by_name(&name.ok_or(io::ErrorKind::NotFound)?)?;
     let mut bytes = Vec::new();
     file.take(MODULE_BYTES_MAX).read_to_end(&mut bytes)?;

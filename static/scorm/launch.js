@@ -78,7 +78,7 @@ function initialized(/** @type {Api | undefined} */ api) {
   }
 }
 
-/** @type {{ query: string, key: string | null, tasks: string[], lang: keyof WORDS }} */
+/** @type {{ query: string, key: string | null, tasks: string[], lang: keyof typeof WORDS }} */
 const course = await (await fetch('course.json')).json();
 const found = apiOf(window) ?? apiOf(window.top?.opener);
 const api = initialized(found);

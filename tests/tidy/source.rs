@@ -63,8 +63,8 @@ impl<'a> Source<'a> {
     /// The string literals, as (where the quote stands, what is between the quotes).
     pub fn literals(&self) -> Vec<(usize, &'a str)> {
         let quotes: Vec<usize> = self.code.match_indices('"').map(|(at, _)| at).collect();
-        let between = |pair: &[usize]| (pair[0], &self.text[pair[0] + 1..pair[1]]);
-        quotes.chunks_exact(2).map(between).collect()
+        let between = |&[open, close]: &[usize; 2]| (open, &self.text[open + 1..close]);
+        quotes.as_chunks().0.iter().map(between).collect()
     }
 }
 

@@ -314,8 +314,7 @@ fn story_html(text: &str, lang: &str) -> String {
     };
     let parts: Vec<&str> = text.split('\u{1f}').collect();
     let mut out = format!("<section class=\"page reading\"><h2>{title}</h2>");
-    for part in parts.chunks_exact(3) {
-        let (id, title, html) = (part[0], part[1], part[2]);
+    for &[id, title, html] in parts.as_chunks().0 {
         let is_read = id == "hook" || id.starts_with("story.") || id.starts_with("end.");
         if is_read {
             let _ = write!(out, "<h3>{}</h3><div class=\"prose\">{html}</div>", escaped(title));

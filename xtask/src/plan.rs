@@ -75,7 +75,7 @@ pub fn pieces(script: &str) -> Result<Pieces, String> {
     let mut pieces = Pieces::new();
     let mut lines = script.lines().peekable();
     while let Some(line) = lines.next() {
-        if let Some(names) = line.strip_prefix("/* ").and_then(|l| l.strip_suffix(" */")) {
+        if let Some(names) = line.strip_circumfix("/* ", " */") {
             let file = lines.peek().and_then(|next| declared(next, "const __"));
             let file = file.ok_or("the splitter names no file after a list of split points")?;
             let needed_by = names.split(", ").map(str::to_owned).collect();

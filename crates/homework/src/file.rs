@@ -147,7 +147,7 @@ mod tests {
     fn link(lesson: &str) -> String {
         // No parameters, the seed 7, no acts, and the start of the run.
         let run = (lesson, [0_u8, 7, 0, 0, 0, 0, 0]);
-        kit::session::seal_link(&postcard::to_allocvec(&run).expect("plain data"))
+        kit::session::seal_link(&postcard::to_vec(&run).expect("plain data"))
     }
 
     fn homework() -> Homework {

@@ -18,7 +18,7 @@ pub fn plain_or_packed(plain: String, packed: impl FnOnce() -> String) -> String
 
 /// Compresses texts as a run's link is. Percent-encoding takes nine characters for a Chinese one.
 pub(crate) fn pack(texts: &[&str]) -> String {
-    seal_link(&postcard::to_allocvec(texts).expect("texts always serialise"))
+    seal_link(&postcard::to_vec(texts).expect("texts always serialise"))
 }
 
 pub(crate) fn unpack(packed: &str) -> Option<Vec<String>> {

@@ -6,8 +6,9 @@ use crate::machine::{EXPORTS, Halt, Machine, Runtime};
 use std::rc::Rc;
 #[cfg(not(feature = "wasmtime"))]
 use wasmi as host;
+// A feature cannot take a dependency away, so cargo would call wasmi unused.
 #[cfg(feature = "wasmtime")]
-use wasmtime as host;
+use {wasmi as _, wasmtime as host};
 
 /// Why the module cannot be used.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -59,7 +60,7 @@ impl Module {
 #[cfg(feature = "wasmtime")]
 fn engine(is_compact: bool) -> Result<host::Engine, host::Error> {
     let mut config = host::Config::new();
-    config.max_wasm_stack(1 << 20).wasm_backtrace(false);
+    config.max_wasm_stack(1 << 20).wasm_backtrace_max_frames(None);
     if is_compact {
         // A memory that cannot move has a constant bound, which is the cheapest to check.
         config

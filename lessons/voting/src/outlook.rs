@@ -101,7 +101,7 @@ fn access(protocol: &Quorum, votes: u16) -> Access {
 /// Describes the client that can get the fewest votes, and the one that can get the most if they differ.
 fn quorum_outlook(protocol: &Quorum, world: &World, lang: Lang) -> Outlook {
     // A copy gives no vote while it cannot learn the outcome of the update that locks it.
-    let locker = |id| Some(disk(world, id)?.intention?.client).filter(|_| is_awake(world, id));
+    let locker = |id| is_awake(world, id).then_some(disk(world, id)?.intention?.client);
     let waits = !protocol.variants.has(quorum::Variant::DoubtAbandons);
     let is_stuck = |id| waits && locker(id).is_some_and(|client| !can_talk(world, client, id));
     let available_copies =

@@ -44,7 +44,7 @@ fn files_below(folder: &Path, prefix: &str) -> Result<Vec<String>, String> {
 /// The manual's files by their paths, given the root of the checkout.
 pub fn files(root: &Path) -> Result<BTreeMap<String, Vec<u8>>, String> {
     let docs = root.join("docs");
-    let text = |path: &str| read(&docs.join(path)).map(|bytes| String::from_utf8_lossy(&bytes).into_owned());
+    let text = |path: &str| read(&docs.join(path)).map(String::from_utf8_lossy_owned);
     let mut files = BTreeMap::new();
     for path in files_below(&docs, "")? {
         if let Some(name) = path.strip_suffix(".md") {

@@ -6,9 +6,8 @@
 use super::super::warn;
 use super::super::words::{io_words, say};
 use super::source::{CACHE_TAG, Source};
-use fs4::{FileExt, TryLockError};
 use std::ffi::OsString;
-use std::fs::{self, File};
+use std::fs::{self, File, TryLockError};
 use std::path::{self, Path, PathBuf};
 use std::process::Command;
 use std::time::Instant;
@@ -98,8 +97,7 @@ impl Cache {
         let mut options = File::options();
         let file = options.create(true).write(true).truncate(false);
         let file = file.open(self.folder.join("lock"))?;
-        // Called through the trait: `File` has methods of these names only since Rust 1.89.
-        match FileExt::try_lock(&file) {
+        match file.try_lock() {
             Ok(()) => {}
             Err(TryLockError::Error(error)) => return Err(error),
             Err(TryLockError::WouldBlock) => {
@@ -107,7 +105,7 @@ impl Cache {
                     "another `netsplit serve` is building the site; waiting for it",
                     "另一个 `netsplit serve` 正在构建网站；等待它完成"
                 ));
-                FileExt::lock(&file)?;
+                file.lock()?;
             }
         }
         Ok(file)
@@ -159,7 +157,7 @@ impl Cache {
             )
         })?;
         let copy = copy.display();
-        status.success().then_some(()).ok_or_else(|| {
+        status.success().ok_or_else(|| {
             say!(
                 "`cargo xtask build` failed in {copy}; mend what it reports above, and `netsplit serve` goes on from there",
                 "`cargo xtask build` 在 {copy} 中失败；解决上面报告的问题后，`netsplit serve` 会从中断处继续"
@@ -244,7 +242,7 @@ mod tests {
             let site = self.cache(program).site(&self.path("source"), |copy| {
                 self.builds.fetch_add(1, Ordering::Relaxed);
                 let lock = File::open(self.path("cache/lock")).unwrap();
-                assert!(FileExt::try_lock(&lock).is_err(), "a build holds the lock");
+                assert!(lock.try_lock().is_err(), "a build holds the lock");
                 fs::create_dir(copy.join("dist")).unwrap();
                 fs::copy(copy.join("page"), copy.join("dist/page")).unwrap();
                 Ok(())

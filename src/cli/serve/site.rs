@@ -168,7 +168,7 @@ impl Files {
         for index in 0..archive.len() {
             let entry = archive.by_index(index)?;
             if entry.is_file() {
-                self.add(entry.name().to_owned(), entry)?;
+                self.add(entry.name()?.into_owned(), entry)?;
             }
         }
         Ok(())

@@ -18,14 +18,14 @@ struct Element {
 /// The outermost elements. Panics if tags do not match.
 fn parse(xml: &str) -> Vec<Element> {
     let (mut reader, mut elements) = (quick_xml::Reader::from_str(xml), Vec::new());
-    let string = |bytes: &[u8]| String::from_utf8(bytes.to_vec()).unwrap();
     loop {
         match reader.read_event().unwrap() {
             Event::Start(tag) => {
                 let span = reader.read_to_end(tag.name()).unwrap();
-                let attributes = tag.attributes().map(Result::unwrap).map(|it| (string(it.key.0), string(&it.value)));
+                let attributes =
+                    tag.attributes().map(Result::unwrap).map(|it| (it.key.0.to_owned(), it.value.into_owned()));
                 let inner = xml[span.start as usize..span.end as usize].to_owned();
-                elements.push(Element { name: string(tag.name().0), attributes: attributes.collect(), inner });
+                elements.push(Element { name: tag.name().0.to_owned(), attributes: attributes.collect(), inner });
             }
             Event::Eof => return elements,
             _ => {}
@@ -37,7 +37,7 @@ impl Element {
     /// `getpath` takes a text only if it has no elements in it.
     fn text(&self) -> String {
         let text = parse(&self.inner).remove(0);
-        if let Some(html) = text.inner.strip_prefix("<![CDATA[").and_then(|it| it.strip_suffix("]]>")) {
+        if let Some(html) = text.inner.strip_circumfix("<![CDATA[", "]]>") {
             assert!(text.name == "text" && !html.contains("]]>"));
             return html.trim().to_owned();
         }

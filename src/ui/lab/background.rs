@@ -137,7 +137,7 @@ impl Task {
 
     /// Encodes the request for a worker to do `part` of this task.
     pub(super) fn order(&self, part: Part) -> Option<Vec<u8>> {
-        postcard::to_allocvec(&(self, part)).ok()
+        postcard::to_vec(&(self, part)).ok()
     }
 }
 

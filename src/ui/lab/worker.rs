@@ -135,7 +135,7 @@ fn reply(message: Said) {
 }
 
 fn send(word: &Word) {
-    if let Ok(bytes) = postcard::to_allocvec(word) {
+    if let Ok(bytes) = postcard::to_vec(word) {
         post(&Uint8Array::from(&bytes[..]));
     }
 }

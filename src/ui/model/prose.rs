@@ -25,11 +25,9 @@ impl Prose {
     pub fn read(file: String) -> Option<Self> {
         let parts = file.leak().strip_suffix('\u{1f}')?.split('\u{1f}');
         let parts: Vec<&'static str> = parts.collect();
-        let sections = parts.chunks_exact(3);
-        sections.remainder().is_empty().then(|| {
-            let sections: Vec<Section> = sections.map(|part| (part[0], part[1], part[2])).collect();
-            Self(sections.leak())
-        })
+        let (sections, []) = parts.as_chunks::<3>() else { return None };
+        let sections: Vec<Section> = sections.iter().copied().map(Section::from).collect();
+        Some(Self(sections.leak()))
     }
 
     /// This prose extended with more. Like the parsed data, the result lives as long as the page.

@@ -273,7 +273,7 @@ fn a_cell_of_json_is_read_as_the_text_in_it() {
             serde_json::json!({ "parts": [{ "text": text }] }).to_string().replace('"', "\"\"")
         )
     };
-    let two_links = format!("{}\n{}", &address(5).replace(&run(5), &solution("raft", "break-vote")), address(5));
+    let two_links = format!("{}\n{}", address(5).replace(&run(5), &solution("raft", "break-vote")), address(5));
     let table = [
         "Problem Name,Username,Response,Score\n".to_owned(),
         row("ada", two_links),

@@ -76,7 +76,7 @@ fn checked(index: usize) -> String {
                 let run = (find(&trial.lesson).unwrap().open_link)(&trial.link).unwrap();
                 assert_eq!(table.count(place, number, &run).as_ref(), Ok(&trial.counted), "{address}");
                 assert!(!results.details(place, &trial, Lang::En).is_empty());
-                checksum.update(&postcard::to_allocvec(&trial).unwrap());
+                checksum.update(&postcard::to_vec(&trial).unwrap());
                 measured += 1;
             }
             Err(why) => {

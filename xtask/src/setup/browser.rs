@@ -112,7 +112,7 @@ fn download_driver(tree: &Tree, chrome: &Path) -> Result<(), String> {
         run::say(line);
         line.clone_into(&mut path);
     })?;
-    succeeded.then_some(()).ok_or("the reason is above")?;
+    succeeded.ok_or("the reason is above")?;
     let note = tree.among_tools(DOWNLOADED_DRIVER);
     fs::write(&note, path).map_err(|error| io_error(&note, &error))
 }

@@ -103,22 +103,22 @@ pub const TRUNK: Tool = Tool {
 
 pub const WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen",
-    version: "0.2.130",
+    version: "0.2.132",
     accepts: Accepts::Same,
     programs: &["wasm-bindgen", "wasm-bindgen-test-runner"],
     why: "it writes the JavaScript around the wasm, and runs tests in a browser",
     releases: releases! {
-        "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.130/wasm-bindgen-0.2.130-", nested: true,
+        "https://github.com/wasm-bindgen/wasm-bindgen/releases/download/0.2.132/wasm-bindgen-0.2.132-", nested: true,
         "linux" "x86_64" "x86_64-unknown-linux-musl.tar.gz"
-            "9687f3bb551b9f66f37ed32a40d7913a00f7962db653054e56857bc306c3227f",
-        "linux" "aarch64" "aarch64-unknown-linux-musl.tar.gz"
-            "99ffc93ce80081b91632e2b539b782821a8f3439ab0fddc645287462b2f55d3d",
+            "b541dbefbab6f8aa68dd86bc0f52a3877bd5ef042bc851639616536ead9bc630",
+        "linux" "aarch64" "aarch64-unknown-linux-gnu.tar.gz"
+            "3cd5cea0fe583f0eb83a65727bbb5b996c080f97b618855c0635dee43686a7d6",
         "macos" "x86_64" "x86_64-apple-darwin.tar.gz"
-            "eb209c115b7cb95832423c1aa3f4d06d6c53f63ef74fc4b6fb79ef0b2eea5f10",
+            "33a0e720fe634227bb59deda081c22b9526007bd706e6af73547c16be77c78ff",
         "macos" "aarch64" "aarch64-apple-darwin.tar.gz"
-            "b90ddb9357f584b1af897d58ad77e4cce2b48fc17e2a967bc249a87f72809444",
+            "b269bd7c7f44fb375227c587962e97dc45a5fdded31947d316ec0920c3ac5bdc",
         "windows" "x86_64" "x86_64-pc-windows-msvc.tar.gz"
-            "844d23f1b56097549b936dd2e0d561fadebc1e8c9e985d5068b6b919654104ad",
+            "f3d052c0278859568b04c5e7a23594b8eae7a2f009c7ac5a33299e447ac938b5",
     },
     conda: None,
     source: Some(Source {
@@ -199,20 +199,18 @@ pub const BINARYEN: Tool = Tool {
 
 pub const NODE: Tool = Tool {
     name: "node",
-    version: "22.23.5",
-    // The browser tests use `import.meta.dirname`. Debian 12 and Ubuntu 24.04 have Node 18.
-    accepts: Accepts::AtLeast("20.11.0"),
+    version: "26.15.1",
+    accepts: Accepts::AtLeast("26.0.0"),
     programs: &["node", "npm"],
     why: "the site's build and the browser tests run on it",
     releases: releases! {
-        "https://nodejs.org/dist/v22.23.5/node-v22.23.5-", nested: true,
-        "linux" "x86_64" "linux-x64.tar.gz" "c54118104acc524633b5abe106bbf44a53126ec8b4e5fa105cb92b5d7de8a1a1",
-        "linux" "aarch64" "linux-arm64.tar.gz" "8bd3dc69eee8f3f226315a80d7d1d4faccf217a4c8fae500168ac2e38f3bdba3",
-        "macos" "x86_64" "darwin-x64.tar.gz" "c53383238206b9ae4db23c5d8a63645e2e753bec8ab51a49cc81939aa64e9422",
-        "macos" "aarch64" "darwin-arm64.tar.gz" "e7131995759b61a0170b646010d2ad35a5d37b4cb0d471f3e8317eac6f742f3d",
-        "windows" "x86_64" "win-x64.zip" "4a191082e9706866830379d577d2cc8a50c776fcd9436a8d061b063ed0d9a0e3",
+        "https://nodejs.org/dist/v26.15.1/node-v26.15.1-", nested: true,
+        "linux" "x86_64" "linux-x64.tar.gz" "1866b4e5a0116e006cdffd40c32980429760613406df18fa5e8900efd0a662cd",
+        "linux" "aarch64" "linux-arm64.tar.gz" "445cbe20f8dd106dabd470c81bcb0f7758684dac81dc2b68dffcb8af6de927b5",
+        "macos" "x86_64" "darwin-x64.tar.gz" "e03baed9ebdf74d98987bff133984d3546458ace517fe6669c6e995ff0c61a32",
+        "macos" "aarch64" "darwin-arm64.tar.gz" "61736b6519adcc3142aba5a7cffe0763cd750f96b58a27ea4c95f109d9fe6515",
     },
-    conda: Some("nodejs=22"),
+    conda: Some("nodejs=26"),
     source: None,
 };
 

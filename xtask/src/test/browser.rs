@@ -53,10 +53,10 @@ pub fn run_wasm(tree: &Tree, arguments: &[String]) -> Result<(), String> {
     run::stream(runner.args(arguments))
 }
 
-/// Whether `program` is a test binary (in `deps`, unlike a doctest) that exports no wasm-bindgen test.
+/// Whether `program` is a test binary (in a folder `out`, unlike a doctest) that exports no wasm-bindgen test.
 fn has_only_native_tests(program: &Path) -> bool {
     const EXPORTED_TEST: &[u8] = b"__wbgt_";
-    program.parent().is_some_and(|folder| folder.ends_with("deps"))
+    program.parent().is_some_and(|folder| folder.ends_with("out"))
         && fs::read(program).is_ok_and(|bytes| !bytes.windows(EXPORTED_TEST.len()).any(|it| it == EXPORTED_TEST))
 }
 

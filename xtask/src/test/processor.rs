@@ -101,7 +101,9 @@ fn is_test_runner(command_line: &str) -> bool {
     let mut words = command_line.split('\0');
     let (program, argument) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
     let name = program.rsplit('/').next().unwrap_or_default();
-    program.contains("/deps/")
+    // Cargo ends the name of a test program with a hash, unlike that of a build script.
+    let has_hash = name.rsplit_once('-').is_some_and(|(_, hash)| hash.len() == 16);
+    program.contains("/out/") && has_hash
         || ["wasm-bindgen-test-runner", "rustdoc"].contains(&name)
         || argument.starts_with("tests/e2e/")
 }
@@ -183,9 +185,14 @@ mod tests {
     #[test]
     fn test_runners_are_told_from_compilers() {
         let runs_tests = |line: &str| is_test_runner(&line.replace(' ', "\0"));
-        let runners = ["/a/debug/deps/it-1f --list", "node tests/e2e/run.mjs", "/b/wasm-bindgen-test-runner web.wasm"];
+        let runners =
+            ["/a/out/it-3b57749dbaceb905 --list", "node tests/e2e/run.mjs", "/b/wasm-bindgen-test-runner web.wasm"];
         assert!(runners.into_iter().all(runs_tests));
-        assert!(!["rustc --out-dir /a/deps/", "node xtask/pages.mjs", "cargo test", ""].into_iter().any(runs_tests));
+        assert!(
+            !["rustc --out-dir /a/out/", "/a/out/build_script_build", "node xtask/pages.mjs", "cargo test", ""]
+                .into_iter()
+                .any(runs_tests)
+        );
     }
 
     #[test]

@@ -13,7 +13,7 @@ impl Payload {
     /// # Panics
     /// When `value` can not be serialised, which is a bug of its type.
     pub fn of(value: &impl Serialize) -> Self {
-        Self(postcard::to_allocvec(value).expect("protocol data always serialises"))
+        Self(postcard::to_vec(value).expect("protocol data always serialises"))
     }
 
     /// Decodes the payload; `None` if it does not encode a value of this type.

@@ -239,7 +239,7 @@ pub fn extend_digest<'a, P: Protocol>(hasher: &mut Xxh64, records: impl IntoIter
     let mut bytes = Vec::with_capacity(128);
     for record in records {
         bytes.clear();
-        bytes = postcard::to_extend(record, bytes).expect("protocol data always serialises");
+        postcard::to_extend(record, &mut bytes).expect("protocol data always serialises");
         hasher.update(&bytes);
     }
 }

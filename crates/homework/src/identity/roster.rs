@@ -116,7 +116,7 @@ impl<'a> Roster<'a> {
 
     /// The group for which a platform has named an account.
     pub(crate) fn group_of_account(&self, student: &Student) -> Option<Fit> {
-        let name = Some(&student.account_name).filter(|_| student.basis.is_platform())?;
+        let name = student.basis.is_platform().then_some(&student.account_name)?;
         let may_be_group = || student.basis == Basis::Moodle && self.names.with_name(name).is_empty();
         self.groups.named(name).or_else(|| self.others.named(name).filter(|_| may_be_group()))
     }

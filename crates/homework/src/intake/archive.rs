@@ -54,7 +54,8 @@ impl<'a> Archive<'a> {
         let mut size = 0;
         for index in 0..zip.len() {
             let file = zip.by_index_raw(index).map_err(|_| Refusal::Damaged)?;
-            size += if file.size() > FILE_BYTES_MAX || is_media(file.name()) { 0 } else { file.size() };
+            let name = file.name().map_err(|_| Refusal::Damaged)?;
+            size += if file.size() > FILE_BYTES_MAX || is_media(&name) { 0 } else { file.size() };
         }
         let most = UNPACKED_BYTES_MAX >> 20;
         let bytes = budget.bytes.checked_sub(size).ok_or_else(|| {
@@ -70,12 +71,18 @@ impl<'a> Archive<'a> {
 
     /// The indexes and names of its files, sorted by name; and the names' encoding, if that had to be guessed.
     pub fn files(&mut self, lang: Lang) -> (Vec<(usize, String)>, Option<&'static str>) {
+        /// Bit 11 of a file's general purpose flags.
+        const UTF_8_FLAG: u16 = 1 << 11;
         // Each name as the library reads it, and its bytes where the archive does not say that they are UTF-8.
         let mut names = Vec::new();
         for index in 0..self.zip.len() {
-            if let Some(file) = self.zip.by_index_raw(index).ok().filter(|it| it.is_file()) {
-                let raw = Some(file.name_raw()).filter(|raw| *raw != file.name().as_bytes());
-                names.push((index, file.name().to_owned(), raw.map(<[u8]>::to_vec)));
+            if let Ok(file) = self.zip.by_index_raw(index)
+                && file.is_file()
+                && let Ok(name) = file.name()
+            {
+                // The library takes any valid UTF-8 for UTF-8, but some names in GBK are valid UTF-8 too.
+                let is_known = name.is_ascii() || file.flags().as_u16() & UTF_8_FLAG != 0;
+                names.push((index, name.into_owned(), (!is_known).then(|| file.name_raw().to_vec())));
             }
         }
         // Windows writes all names in its own code page, and one name is too short to tell which.
@@ -101,7 +108,7 @@ impl<'a> Archive<'a> {
         if size > FILE_BYTES_MAX {
             return Err(Refusal::Limit(say!(lang, "it unpacks to more than {most} MiB", "它解压后超过 {most} MiB")));
         }
-        if is_media(file.name()) {
+        if file.name().is_ok_and(|name| is_media(&name)) {
             return Ok(bytes);
         }
         match file.take(size + 1).read_to_end(&mut bytes).map(u64::try_from) {
@@ -113,20 +120,20 @@ impl<'a> Archive<'a> {
     /// The files with such names, as far as they can be read. macOS's `._` files only say where a file came from.
     pub fn parts(&mut self, is_wanted: impl Fn(&str) -> bool) -> impl Iterator<Item = (String, Vec<u8>)> {
         (0..self.zip.len()).filter_map(move |index| {
-            let name = self.zip.name_for_index(index).filter(|name| is_wanted(name) && !name.contains("._"))?;
-            Some((name.to_owned(), self.read(index, Lang::En).ok()?))
+            let name = self.zip.name_for_index(index)?.ok().filter(|name| is_wanted(name) && !name.contains("._"))?;
+            Some((name.into_owned(), self.read(index, Lang::En).ok()?))
         })
     }
 
     fn text(&mut self, name: &str, lang: Lang) -> Result<String, Refusal> {
         let bytes = self.read(self.zip.index_for_name(name).ok_or(Refusal::Damaged)?, lang)?;
-        Ok(String::from_utf8_lossy(&bytes).into_owned())
+        Ok(String::from_utf8_lossy_owned(bytes))
     }
 
     /// The names of a Word document's parts of one kind. Word Online writes `document2.xml`.
     fn word_parts(&self, kind: &str) -> Vec<String> {
-        let names = self.zip.file_names().filter_map(|name| name.strip_prefix("word/"));
-        names.filter(|name| name.starts_with(kind) && name.ends_with(".xml")).map(str::to_owned).collect()
+        let names = self.zip.file_names().flatten().filter_map(|name| name.strip_prefix("word/").map(str::to_owned));
+        names.filter(|name| name.starts_with(kind) && name.ends_with(".xml")).collect()
     }
 
     /// Whether this is a document of Word, or a document or a spreadsheet of LibreOffice.

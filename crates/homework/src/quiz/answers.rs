@@ -71,7 +71,7 @@ impl AnswerSheet {
     pub fn link(&self) -> String {
         let Self { quiz, seed, earlier_attempts, answers } = self.clone();
         let stored = Stored { empty_run: [0; 8], format: FORMAT, quiz: quiz.write(), seed, earlier_attempts, answers };
-        seal_link(&postcard::to_allocvec(&stored).expect("plain data always serialises"))
+        seal_link(&postcard::to_vec(&stored).expect("plain data always serialises"))
     }
 
     /// `None` if the link is damaged, or carries something else.

@@ -186,7 +186,7 @@ impl Checker {
         let is_playgrounds = run.seed() == PLAYGROUND_SEED;
         checked.has_few_answers |= is_stored && !is_playgrounds && own_acts.iter().all(|(at, _)| *at == Micros::ZERO);
         checked.is_sites = (is_stored || is_playgrounds) && !checked.has_few_answers;
-        let bytes = postcard::to_allocvec(&(lesson, run.seed(), run.params(), own_acts)).ok();
+        let bytes = postcard::to_vec(&(lesson, run.seed(), run.params(), own_acts)).ok();
         checked.print = bytes.map(|bytes| xxh64(&bytes, 0));
     }
 

@@ -122,7 +122,7 @@ impl Code {
     /// Its row before there is a verdict.
     fn unsolved(&self, hand_in: &HandIn, why: String) -> Checked {
         let task = format!("{ID}/{}", self.assignment.id);
-        let own = Some(fingerprint(&self.source)).filter(|_| self.refusal.is_none());
+        let own = self.refusal.is_none().then(|| fingerprint(&self.source));
         Checked {
             student: hand_in.student,
             file: hand_in.file,

@@ -42,7 +42,7 @@ fn damaged(mut bytes: Vec<u8>, class: &mut Class) -> Vec<u8> {
         for place in 0..zip.len() {
             let (mut file, mut content) = (zip.by_index(place).unwrap(), Vec::new());
             file.read_to_end(&mut content).unwrap();
-            files.push((file.name().to_owned(), content));
+            files.push((file.name().unwrap().into_owned(), content));
         }
         let chosen = class.random.rand_range(0..files.len() as u32) as usize;
         files[chosen].1 = damaged(files[chosen].1.clone(), class);

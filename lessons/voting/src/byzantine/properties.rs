@@ -393,7 +393,7 @@ impl Battle {
 
     /// Describes how a loyal lieutenant's decision differs from a loyal commander's order.
     fn disobeyed(&self) -> Option<Text> {
-        let wanted = Some(self.order).filter(|_| self.is_loyal(self.commander))?;
+        let wanted = self.is_loyal(self.commander).then_some(self.order)?;
         let (id, order) = self.loyal().find(|(_, order)| *order != wanted)?;
         let commander = self.commander;
         Some(bilingual(|lang| {

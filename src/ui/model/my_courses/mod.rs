@@ -174,7 +174,7 @@ impl<'a> MyCourses<'a> {
     /// Another tab may have changed an item since it was shown.
     fn check_unchanged(self, item: &Item) -> Result<(), String> {
         let is_unchanged = self.documents.get(&item.id()) == Some(item.stored());
-        is_unchanged.then_some(()).ok_or_else(|| CourseStrings::of(self.lang).changed_elsewhere.to_owned())
+        is_unchanged.ok_or_else(|| CourseStrings::of(self.lang).changed_elsewhere.to_owned())
     }
 
     /// A final course stays final, since no mark depends on its title.

@@ -57,7 +57,7 @@ struct Entry {
 type LineError = (usize, String);
 
 pub fn check_size(bytes: usize, lang: Lang) -> Result<(), String> {
-    (bytes <= FILE_BYTES_MAX).then_some(()).ok_or_else(|| StoryStrings::of(lang).file_large.to_owned())
+    (bytes <= FILE_BYTES_MAX).ok_or_else(|| StoryStrings::of(lang).file_large.to_owned())
 }
 
 /// How to read a line such as `reason: …` that is indented below a sentence.

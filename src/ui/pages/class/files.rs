@@ -70,7 +70,7 @@ pub async fn order(
         seeds,
         lang: lang.tag().to_owned(),
     };
-    let mut all = postcard::to_allocvec(&order).unwrap_or_default();
+    let mut all = postcard::to_vec(&order).unwrap_or_default();
     all.reserve_exact(files.iter().map(|(_, bytes)| bytes.len()).sum());
     files.into_iter().for_each(|(_, bytes)| all.extend(bytes));
     all

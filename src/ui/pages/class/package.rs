@@ -111,7 +111,7 @@ async fn packed(syllabus: &Syllabus, lang: Lang) -> Result<Vec<u8>, String> {
     // The service worker begins with a list of the site's files, one to a line.
     let list = fetch_file("offline.js").await.ok_or_else(|| load_error("offline.js"))?;
     let list = String::from_utf8_lossy(&list);
-    let files = list.lines().filter_map(|line| line.strip_prefix("  \"")?.strip_suffix("\","));
+    let files = list.lines().filter_map(|line| line.strip_circumfix("  \"", "\","));
     let mut package = Package::default();
     let stories = syllabus.own_stories.iter().flat_map(|packed| Story::unpack(packed, lang));
     let story_lessons = Vec::from_iter(stories.flat_map(|story| story.lessons()));

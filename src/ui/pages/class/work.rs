@@ -60,7 +60,7 @@ impl Host {
 }
 
 pub async fn in_thread(order: Vec<u8>, post: crate::ui::lab::worker::Post) -> bool {
-    let post = |news| postcard::to_allocvec(&news).map(post).is_ok();
+    let post = |news| postcard::to_vec(&news).map(post).is_ok();
     grade(&order, Host::Thread, &post).await
 }
 

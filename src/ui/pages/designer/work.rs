@@ -60,7 +60,7 @@ pub enum News {
 
 impl Order {
     pub fn bytes(&self) -> Vec<u8> {
-        postcard::to_extend(self, vec![OF_DESIGNER]).expect("an order is plain data")
+        postcard::to_vec(&(OF_DESIGNER, self)).expect("an order is plain data")
     }
 
     /// Starts a worker with this order. `on_news` gets `None` if the worker fails.
@@ -77,7 +77,7 @@ impl Order {
 
 /// Carries out an encoded order. Returns false if it cannot be decoded, or the lesson cannot be fetched.
 pub async fn in_thread(order: Vec<u8>, post: Post) -> bool {
-    let send = |news: News| postcard::to_allocvec(&news).map_or((), post);
+    let send = |news: News| postcard::to_vec(&news).map_or((), post);
     let Ok(order) = postcard::from_bytes(&order) else { return false };
     let needed = if matches!(order, Order::Search(_)) { Chunk::Whole(DESIGN) } else { Chunk::Lesson(DESIGN) };
     let Some(lesson) = needed.fetch().await.ok().and_then(|()| chunks::opening(DESIGN)) else { return false };

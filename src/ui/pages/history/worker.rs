@@ -79,7 +79,7 @@ pub enum Problem {
 
 /// Checks a history and posts the news.
 pub fn check(text: &str, options: &str, initial: &str, post: Post) {
-    let send = |news: News| postcard::to_allocvec(&news).map_or((), post);
+    let send = |news: News| postcard::to_vec(&news).map_or((), post);
     let mut problems = Vec::new();
     let history = read(text, options, initial, &mut |warning| problems.push(Problem::History(warning.into())));
     let began_ms = Date::now();

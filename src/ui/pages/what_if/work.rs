@@ -28,7 +28,7 @@ pub fn lessons(question: &Question) -> Vec<Chunk> {
 
 impl Order {
     pub fn bytes(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("an order is plain data")
+        postcard::to_vec(self).expect("an order is plain data")
     }
 
     /// Starts a worker with this order. `on_batch` gets `None` if the worker fails.
@@ -59,5 +59,5 @@ pub async fn in_thread(order: Vec<u8>, post: Post) -> bool {
             break;
         }
     }
-    postcard::to_allocvec(&batch).map(post).is_ok()
+    postcard::to_vec(&batch).map(post).is_ok()
 }

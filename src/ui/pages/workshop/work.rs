@@ -59,7 +59,7 @@ pub async fn in_thread(order: Vec<u8>, post: Post) -> bool {
         INTERPRETER.set(python::start(instances(assignment)).await);
     }
     let done = INTERPRETER.with_borrow(|python| carry_out(python.as_ref()?, assignment, order));
-    done.and_then(|done| postcard::to_allocvec(&done).ok()).map(post).is_some()
+    done.and_then(|done| postcard::to_vec(&done).ok()).map(post).is_some()
 }
 
 fn compiled(python: &Python, source: &str) -> Option<Program> {

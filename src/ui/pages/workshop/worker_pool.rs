@@ -150,7 +150,7 @@ impl WorkerPool {
             _ => Activity::Checking,
         };
         let order = Order { assignment: self.assignment.id.to_owned(), source: source.to_owned(), job };
-        let order = postcard::to_extend(&order, vec![OF_WORKSHOP]).map_err(|_| NoThread)?;
+        let order = postcard::to_vec(&(OF_WORKSHOP, order)).map_err(|_| NoThread)?;
         if let Some((thread, doing)) = self.threads.get_mut(index) {
             thread.order(&order);
             *doing = activity;

@@ -171,7 +171,7 @@ impl Shared {
     }
 
     fn to_link(&self, appendix: &[u8]) -> Result<String, LinkError> {
-        let mut plain = postcard::to_allocvec(self).map_err(|_| LinkError::TooLong)?;
+        let mut plain = postcard::to_vec(self).map_err(|_| LinkError::TooLong)?;
         plain.extend_from_slice(appendix);
         if plain.len() > UNPACKED_BYTES_MAX {
             return Err(LinkError::TooLong);

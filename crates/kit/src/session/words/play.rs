@@ -192,7 +192,7 @@ fn go_to(session: &mut Session, timed: &TimedAct) -> Result<(), PlayError> {
     }
     let status = session.status();
     let here = status.step == step && status.now == at;
-    here.then_some(()).ok_or(PlayError::OtherStep { line, step })
+    here.ok_or(PlayError::OtherStep { line, step })
 }
 
 fn resolve(session: &Session, timed: &TimedAct) -> Result<Input, PlayError> {

@@ -253,8 +253,8 @@ impl<L: Taught> Trace for Typed<L> {
     }
 
     fn bytes(&self, id: RecordId) -> Option<usize> {
-        let bytes = postcard::to_extend(self.payload(id)?, Vec::new());
-        Some(bytes.expect("protocol data always serialises").len())
+        let bytes = postcard::serialized_size(self.payload(id)?);
+        Some(bytes.expect("protocol data always serialises"))
     }
 
     fn request(&self, id: RecordId, lang: Lang) -> Option<(String, String)> {

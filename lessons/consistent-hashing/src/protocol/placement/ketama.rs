@@ -21,9 +21,7 @@ impl Ketama {
         let mut points = Vec::new();
         for ((node, name), weight) in (0..).zip(names).zip(weights) {
             for r in 0..labels(*weight, all, names.len()) {
-                let digest = Md5::digest(format!("{name}-{r}"));
-                let numbers = digest.chunks_exact(4).map(little_endian);
-                points.extend(numbers.map(|at| (at, *name, node)));
+                points.extend(places(&format!("{name}-{r}")).map(|at| (at, *name, node)));
             }
         }
         points.sort_unstable();
@@ -34,8 +32,7 @@ impl Ketama {
     /// The node of a key: the first point at or after the first four bytes of the key's MD5
     /// digest, the lowest first; zero when there are no nodes.
     pub fn owner(&self, key: &str) -> u32 {
-        let place = Md5::digest(key).chunks_exact(4).map(little_endian).next();
-        let place = place.unwrap_or(0);
+        let [place, ..] = places(key);
         let index = self.points.partition_point(|(at, _)| *at < place);
         let point = self.points.get(index).or_else(|| self.points.first());
         point.map_or(0, |(_, node)| *node)
@@ -49,8 +46,10 @@ fn labels(weight: u32, all: u64, servers: usize) -> u32 {
     (f64::from(share) * LABELS * f64::from(servers as f32)) as f32 as u32
 }
 
-fn little_endian(bytes: &[u8]) -> u32 {
-    bytes.iter().rev().fold(0, |number, byte| number << 8 | u32::from(*byte))
+/// The four numbers of a text's MD5 digest, each with its lowest byte first.
+fn places(text: &str) -> [u32; 4] {
+    let digest = Md5::digest(text);
+    core::array::from_fn(|index| u32::from_le_bytes(digest.as_chunks().0[index]))
 }
 
 #[cfg(test)]
@@ -60,9 +59,7 @@ mod tests {
     #[test]
     fn digests_are_cut_with_the_lowest_byte_first() {
         // RFC 1321: MD5 ("abc") = 900150983cd24fb0d6963f7d28e17f72.
-        let digest = Md5::digest("abc");
-        let numbers: Vec<u32> = digest.chunks_exact(4).map(little_endian).collect();
-        assert_eq!(numbers, [0x9850_0190, 0xb04f_d23c, 0x7d3f_96d6, 0x727f_e128]);
+        assert_eq!(places("abc"), [0x9850_0190, 0xb04f_d23c, 0x7d3f_96d6, 0x727f_e128]);
     }
 
     const KNOWN_SERVERS: [&str; 4] =
