@@ -13,8 +13,9 @@ const cell = (page, name) => page.locator(`[data-cell="${name}"]`);
 const complete = (page) => page.locator('.what-if[data-complete=true]').waitFor({ timeout: 60_000 });
 const hash = (page) => page.evaluate(() => location.hash);
 
-/** Runs in the page: keeps the first order from the worker until `sendOrder` is called. */
+/** Runs in the page: reports four cores, and keeps the first order from the worker until `sendOrder` is called. */
 function holdFirstOrder() {
+  Object.defineProperty(navigator, 'hardwareConcurrency', { value: 4 });
   const { postMessage } = Worker.prototype;
   Worker.prototype.postMessage = function (order) {
     Worker.prototype.postMessage = postMessage;
@@ -60,6 +61,7 @@ export default {
     const address = '#/what-if/retry?queue=20&row=300,3,200,0&row=300,1,200,0';
     assert.deepEqual([await hash(page), await page.evaluate(() => history.length)], [address, entries]);
     await checkAgainstCommand(page, visits.address);
+    assert.equal(page.workers().length, 3);
     assert.deepEqual(await findings(page), []);
 
     for (const close of [() => page.keyboard.press('Escape'), () => page.goBack()]) {

@@ -125,7 +125,8 @@ impl Filling {
             self.has_failed = true;
             return;
         };
-        self.workers.resize_with(cores().min(WORKERS_MAX) as usize, Worker::default);
+        // One core is left to the page, which would otherwise stall.
+        self.workers.resize_with((cores() - 1).clamp(1, WORKERS_MAX) as usize, Worker::default);
         if ordered.as_ref() != Some(self.table()) {
             return;
         }
