@@ -46,7 +46,7 @@ impl Budget {
     const fn bytes_max(self) -> u64 {
         match self {
             Self::First => 367 * 1024,
-            Self::Link => 625 * 1024,
+            Self::Link => 623 * 1024,
             Self::Frame => 817 * 1024,
             Self::Task => 818 * 1024,
             Self::Whole => 1209 * 1024,
