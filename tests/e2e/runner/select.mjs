@@ -53,8 +53,9 @@ export async function allTests() {
   const paths = (await readdir(at('.'), { recursive: true })).map((path) => path.replaceAll(sep, '/'));
   const files = paths.filter((file) => /\.[cm]?js$/.test(file));
   const sources = await Promise.all(files.map(async (file) => [file, await readFile(at(file), 'utf8')]));
+  // One at a time: Node 26 can end an import too early if another one is awaiting a module that both need.
   const ofTopic = async (file) => testsOf(nameOf(file), (await import(at(file))).default);
-  return (await Promise.all(topicsIn(Object.fromEntries(sources)).map(ofTopic))).flat();
+  return (await Array.fromAsync(topicsIn(Object.fromEntries(sources)), ofTopic)).flat();
 }
 
 /** Whether a test runs when the lessons and browsers of `inFull` have their turn. A test of a feature always does. */

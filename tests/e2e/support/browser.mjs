@@ -49,7 +49,7 @@ export function launchOnDesktop(env) {
   return launch({ executablePath: program('DESKTOP_CHROME', NAMES), headless: false, env, args: ['--force-renderer-accessibility'] });
 }
 
-/** The system's own Firefox, driven over WebDriver BiDi. */
+/** The system's own Firefox, driven over WebDriver BiDi. Playwright 1.65 sends a command that Firefox ESR 153 lacks. */
 export function launchFirefox() {
   return firefox.launch({ channel: 'moz-firefox', executablePath: program('FIREFOX', ['firefox-esr', 'firefox']) });
 }
