@@ -36,6 +36,10 @@ use std::process::ExitCode;
 use args::Task;
 use tree::Tree;
 
+// Only the example `zip` needs it, and `cargo test` would call it unused.
+#[cfg(test)]
+use zip as _;
+
 fn main() -> ExitCode {
     let words: Vec<String> = std::env::args().skip(1).collect();
     match args::parse(&words) {
