@@ -17,7 +17,8 @@ pub(super) static QUESTION: Question = Question {
     listed: &RAFT_TIMEOUT,
     numbers: &[
         DELAY,
-        param!("slow_ms", 1..=1_000 "ms", default: 100,
+        // Near 100 ms, the seeds decide whether pre-vote saves a timeout of 150 ms.
+        param!("slow_ms", 1..=1_000 "ms", default: 150,
             label: ("Time of a message on a slow network", "网络变慢时一条消息的耗时"),
             help: ("One way, on average. A few take several times as long.", "单程的平均耗时，少数消息要慢上好几倍。")),
         param!("away_ms", 500..=20_000 "ms", default: 2_000,

@@ -13,7 +13,7 @@ fn waits_ms(results: &Results, row: usize, incident: &str) -> Vec<u64> {
 
 #[test]
 fn pre_vote_keeps_a_short_timeout_from_deposing_a_live_leader() {
-    let results = results("raft-timeout");
+    let results = results("raft-timeout?slow_ms=100");
     assert!(served(&results, 0, "slow") < 0.5);
     assert!(served(&results, 1, "slow") > 0.9);
     // Four messages take at most 60 ms, so a longer wait had an election in it.
