@@ -14,6 +14,7 @@ fn they_replay_to_their_digests_and_open_in_their_playgrounds() {
     replay(include_str!("released/playgrounds-0.1.6.txt"), 4);
     replay(include_str!("released/playgrounds-0.1.7.txt"), 2);
     replay(include_str!("released/playgrounds-0.1.9.txt"), 18);
+    replay(include_str!("released/playgrounds-0.2.0.txt"), 44);
 }
 
 fn replay(rows: &str, count: usize) {

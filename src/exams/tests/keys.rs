@@ -17,8 +17,12 @@ use xxhash_rust::xxh64::xxh64;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/released/questions.txt");
 /// For each release, how many rows the file had, and their hash.
-const RELEASED: [(usize, u64); 3] =
-    [(1_508, 0xb55a_3ae2_280e_5f0f), (1_682, 0x3005_502a_db2a_7eae), (1_724, 0x2146_3929_464f_9bc5)];
+const RELEASED: [(usize, u64); 4] = [
+    (1_508, 0xb55a_3ae2_280e_5f0f),
+    (1_682, 0x3005_502a_db2a_7eae),
+    (1_724, 0x2146_3929_464f_9bc5),
+    (1_730, 0x9a0c_8562_5d54_76f0),
+];
 
 #[derive(Clone, PartialEq, Debug)]
 struct Row {

@@ -21,7 +21,8 @@ use crate::session::Params;
 const CARDS: &str = concat!(
     include_str!("../../../tests/it/released/cards-883e767d.txt"),
     include_str!("../../../tests/it/released/cards-0.1.6.txt"),
-    include_str!("../../../tests/it/released/cards-0.1.9.txt")
+    include_str!("../../../tests/it/released/cards-0.1.9.txt"),
+    include_str!("../../../tests/it/released/cards-0.2.0.txt")
 );
 /// A row has an address, and what it opens: the level, the cell, whether its run is shown, and every choice.
 const DESIGNS: &str = include_str!("../../../tests/it/released/designs-883e767d.txt");
@@ -56,7 +57,7 @@ fn story_with_card(hash: &str) -> StoryId {
 
 #[test]
 fn a_released_address_of_a_card_finds_its_story_and_its_card() {
-    assert_eq!(CARDS.lines().count(), 673, "it must stay as released");
+    assert_eq!(CARDS.lines().count(), 701, "it must stay as released");
     for hash in CARDS.lines() {
         story_with_card(hash);
     }

@@ -13,7 +13,8 @@ const RELEASED: &str = concat!(
     include_str!("../released/notes-ecbe544f.txt"),
     include_str!("../released/notes-883e767d.txt"),
     include_str!("../released/notes-0.1.6.txt"),
-    include_str!("../released/notes-0.1.9.txt")
+    include_str!("../released/notes-0.1.9.txt"),
+    include_str!("../released/notes-0.2.0.txt")
 );
 
 /// The path to each field of a value.

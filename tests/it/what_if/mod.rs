@@ -11,4 +11,5 @@ mod quorums;
 mod raft_sites;
 mod raft_timeout;
 mod random;
+mod released;
 mod retry;
