@@ -18,8 +18,13 @@ const WORDS = {
     full: 'Full screen',
     alone: 'No learning platform answers, so nothing is recorded. Use “Hand in” before you leave.',
     ended: 'The learning platform has ended this visit, so nothing is recorded. Open the activity again.',
-    stale: 'After a break, this page sends no results. This browser keeps the tasks that you solve. To send them, leave the activity and open it again in this browser.',
-    staleWithoutCopy: 'After a break, this page sends no results, and this browser cannot keep them. Use “Hand in”, and send the text to your teacher.',
+    question: 'Have you worked on this activity on another device?',
+    reason: 'This page was not used for over five minutes. If you solved tasks meanwhile on another device or in another browser, it must open the activity again to count them too.',
+    no: 'No, continue here',
+    yes: 'Yes, open it again',
+    unanswered: 'This is not sent until you answer the question about other devices.',
+    stale: 'This page sends no results for now. This browser keeps the tasks that you solve. To send them, leave the activity and open it again in this browser.',
+    staleWithoutCopy: 'This page sends no results for now, and this browser cannot keep them. Use “Hand in”, and send the text to your teacher.',
     refused: 'The learning platform did not record this. Use “Hand in”, and send the text to your teacher.',
     offline: 'No connection, so this may not be recorded yet. If this message stays, open the activity again later in this browser.',
     offlineWithoutCopy: 'No connection, so this may not be recorded yet. If this message stays, use “Hand in”.',
@@ -31,8 +36,13 @@ const WORDS = {
     full: '全屏',
     alone: '没有连上学习平台，成绩不会被记录。离开前请使用“提交”。',
     ended: '学习平台已结束本次访问，成绩不会被记录。请重新打开这个活动。',
-    stale: '本页闲置过一段时间，已停止上报成绩。你完成的任务会保存在这个浏览器中。要上报成绩，请退出这个活动，再用这个浏览器重新打开。',
-    staleWithoutCopy: '本页闲置过一段时间，已停止上报成绩，这个浏览器也无法保存成绩。请使用“提交”，并把文字发给老师。',
+    question: '你在其他设备上做过这个活动吗？',
+    reason: '本页已闲置超过五分钟。如果你在此期间用其他设备或浏览器完成过任务，就需要重新打开这个活动，才能把它们一并计入。',
+    no: '没有，在这里继续',
+    yes: '做过，重新打开',
+    unanswered: '回答关于其他设备的问题之后，才会上报成绩。',
+    stale: '本页暂不上报成绩。你完成的任务会保存在这个浏览器中。要上报成绩，请退出这个活动，再用这个浏览器重新打开。',
+    staleWithoutCopy: '本页暂不上报成绩，这个浏览器也无法保存成绩。请使用“提交”，并把文字发给老师。',
     refused: '学习平台没有记下这次成绩。请使用“提交”，并把文字发给老师。',
     offline: '网络已断开，成绩可能还没有记下。如果这条提示一直不消失，请稍后用这个浏览器重新打开这个活动。',
     offlineWithoutCopy: '网络已断开，成绩可能还没有记下。如果这条提示一直不消失，请使用“提交”。',
@@ -45,7 +55,7 @@ const SENDS = 2;
 const PAUSE_MS = 5000;
 const PAUSE_MS_MAX = 60_000;
 const PROBE_MS_MAX = 10_000;
-/** The longest break after which the LMS is still written to: enough to look something up, but hardly to work elsewhere. */
+/** The longest break after which the LMS is written to without a question: enough to look something up, but hardly to work elsewhere. */
 const BREAK_MS_MAX = 5 * 60_000;
 /** What shows that the student is here. A screen reader or voice control may send only the click. */
 const INPUTS = ['pointerdown', 'click', 'keydown', 'wheel'];
@@ -56,17 +66,17 @@ const DRAFT = /^netsplit\.(attempt|drafts\.design|replaced\.design)(\.|$)/;
 const SOLVED = /^netsplit\.solved\.([\w-]+)/;
 
 /**
- * The LMS's API in a window or one above it.
+ * The window that has the LMS's API: this one, or one above it.
  * @param {Window & { API?: Api } | null} at
- * @returns {Api | undefined}
+ * @returns {Window & { API?: Api } | undefined}
  */
-function apiOf(at) {
+function playerOf(at) {
   try {
-    if (at?.API) return at.API;
+    if (at?.API) return at;
   } catch {
     // A window of another origin does not show what it has.
   }
-  return at && at.parent !== at ? apiOf(at.parent) : undefined;
+  return at && at.parent !== at ? playerOf(at.parent) : undefined;
 }
 
 /** The API, if it begins a visit. After a reload of this frame alone, Moodle's throws. */
@@ -80,28 +90,37 @@ function initialized(/** @type {Api | undefined} */ api) {
 
 /** @type {{ query: string, key: string | null, tasks: string[], lang: keyof typeof WORDS }} */
 const course = await (await fetch('course.json')).json();
-const found = apiOf(window) ?? apiOf(window.top?.opener);
-const api = initialized(found);
+const player = playerOf(window) ?? playerOf(window.top?.opener);
+const api = initialized(player?.API);
 /** When the student last used the course, by the wall clock: `performance.now()` may stand still while a laptop sleeps. */
 let used_ms = Date.now();
+/** Whether the student has said that another device was used since the launch. */
+let hasUsedOtherDevice = false;
+/** How sending stands. `owed` counts down from `SENDS`, and a new `turn` ends the one before. */
+const post = { isAccepted: true, isOffline: false, owed: 0, turn: 0 };
 
 /**
  * Whether another device may have written since the launch. An LMS answers from what it read then, so this page cannot
- * catch up, and any write could undo that work. The next launch sends what is solved from here on.
+ * catch up, and a write could undo that work. Only the student knows.
  */
 function isStale() {
-  return Math.abs(Date.now() - used_ms) > BREAK_MS_MAX;
+  return hasUsedOtherDevice || Math.abs(Date.now() - used_ms) > BREAK_MS_MAX;
 }
 
-function noteUse() {
-  if (!isStale()) used_ms = Date.now();
+function isComplete() {
+  return ledger.count === course.tasks.length;
+}
+
+/** A full score lowers nothing, so it is sent after any break. */
+function mayWrite() {
+  return !isStale() || (post.owed > 0 && isComplete());
 }
 
 /** @type {import('./ledger.js').Lms} */
 const lms = {
   get: (name) => String(api?.LMSGetValue(name) ?? ''),
-  set: (name, value) => !isStale() && String(api?.LMSSetValue(name, String(value))) === 'true',
-  commit: () => !isStale() && String(api?.LMSCommit('')) === 'true',
+  set: (name, value) => mayWrite() && String(api?.LMSSetValue(name, String(value))) === 'true',
+  commit: () => mayWrite() && String(api?.LMSCommit('')) === 'true',
 };
 
 const ledger = new Ledger(lms, course, () => localStorage, location.pathname);
@@ -111,20 +130,37 @@ const kept = new Map([
   ['netsplit.name', lms.get('cmi.core.student_name')],
   [`netsplit.id.${course.key}`, lms.get('cmi.core.student_id')],
 ]);
-const [status, button, frame] = /** @type {[HTMLElement, HTMLElement, HTMLIFrameElement]} */ (
-  ['p', 'button', 'iframe'].map((name) => document.querySelector(name))
+const [status, button, frame, dialog] = /** @type {[HTMLElement, HTMLElement, HTMLIFrameElement, HTMLDialogElement]} */ (
+  ['p', 'button', 'iframe', 'dialog'].map((name) => document.querySelector(name))
 );
-/** How sending stands. `owed` counts down from `SENDS`, and a new `turn` ends the one before. */
-const post = { isAccepted: ledger.open(), isOffline: false, owed: 0, turn: 0 };
+const [question, reason, no, yes] = /** @type {HTMLElement[]} */ (
+  ['#question', '#reason', '#no', '#yes'].map((name) => document.querySelector(name))
+);
+post.isAccepted = ledger.open();
+
+/** Whether a break keeps back results that would count. */
+function isPaused() {
+  return Boolean(api) && hasCredit(lms) && isStale() && !isComplete();
+}
+
+function ask() {
+  if (isPaused() && !hasUsedOtherDevice && !dialog.open) dialog.showModal();
+}
+
+function noteUse(/** @type {Event & { pointerType?: string }} */ event) {
+  if (!isStale()) used_ms = Date.now();
+  // A tap would end on whichever answer appeared below the finger, so the question waits for its click.
+  else if (event.type !== 'pointerdown' || event.pointerType === 'mouse') ask();
+}
 
 /**
  * What the student must know besides the score.
  * @returns {keyof typeof WORDS.en | undefined}
  */
 function trouble() {
-  if (!api) return found ? 'ended' : 'alone';
-  const isAllSent = post.owed === 0 && ledger.count === course.tasks.length;
-  if (isStale() && !isAllSent) return ledger.isCopied ? 'stale' : 'staleWithoutCopy';
+  if (!api) return player ? 'ended' : 'alone';
+  if (isPaused() && hasUsedOtherDevice) return ledger.isCopied ? 'stale' : 'staleWithoutCopy';
+  if (isPaused() && post.owed > 0) return 'unanswered';
   if (post.isOffline) return ledger.isCopied ? 'offline' : 'offlineWithoutCopy';
   if (!post.isAccepted) return 'refused';
   if (mayNotCount) return 'noCredit';
@@ -138,8 +174,12 @@ function show() {
   const text = why ? `${score} · ${words[why]}` : score;
   // A screen reader repeats a status that is set again.
   if (status.textContent !== text) status.textContent = text;
-  status.classList.toggle('unsent', isStale() && post.owed > 0);
+  status.classList.toggle('unsent', isPaused() && post.owed > 0);
   button.textContent = words.full;
+  question.textContent = words.question;
+  reason.textContent = words.reason;
+  no.textContent = words.no;
+  yes.textContent = words.yes;
   document.documentElement.lang = lang;
 }
 
@@ -161,7 +201,7 @@ function hasFailed() {
 async function deliver() {
   const turn = ++post.turn;
   post.owed = SENDS;
-  for (let pause_ms = PAUSE_MS; api && turn === post.turn && !isStale(); ) {
+  for (let pause_ms = PAUSE_MS; api && turn === post.turn && mayWrite(); ) {
     // The LMS's request blocks the page, so it is not made while it is known to fail.
     const isSent = !post.isOffline || (await probe()) !== 'not';
     // From a hidden or closing tab Moodle sends beacons, which keep no order, and answers "true" for each.
@@ -178,6 +218,30 @@ async function deliver() {
     await new Promise((done) => setTimeout(done, pause_ms));
     if (!post.isAccepted) pause_ms = Math.min(2 * pause_ms, PAUSE_MS_MAX);
   }
+  ask();
+  show();
+}
+
+function resume() {
+  used_ms = Date.now();
+  if (post.owed > 0) deliver();
+  show();
+}
+
+/** Has the LMS launch the package again, unless that would lose tasks, or end in the browser's error page. */
+async function relaunch() {
+  hasUsedOtherDevice = true;
+  show();
+  if ((ledger.isCopied || post.owed === 0) && (await probe()) !== 'not') player?.location.reload();
+}
+
+function onAnswer(/** @type {HTMLElement} */ answer, /** @type {() => void} */ act) {
+  answer.addEventListener('click', (event) => {
+    // The first half of a double click may have opened the dialog.
+    if (event.detail > 1) return;
+    dialog.close();
+    act();
+  });
 }
 
 const storage = {
@@ -218,7 +282,7 @@ addEventListener('visibilitychange', () => {
 });
 addEventListener('pagehide', () => {
   // Finishing writes too, and some LMSs then store every value that they hold.
-  if (isStale()) return;
+  if (!mayWrite()) return;
   post.turn += 1;
   // What has arrived is not sent again: by now another device may have written more.
   if (post.owed > 0) ledger.send(hasFailed());
@@ -228,12 +292,8 @@ addEventListener('pagehide', () => {
 frame.addEventListener('load', () => {
   for (const type of INPUTS) frame.contentWindow?.addEventListener(type, noteUse, { capture: true, passive: true });
 });
-// A break is announced, but the visit is not finished: an LMS may then close the page, with a task half done.
-const watch = setInterval(() => {
-  if (!isStale()) return;
-  clearInterval(watch);
-  show();
-}, 1000);
+onAnswer(no, resume);
+onAnswer(yes, relaunch);
 
 // An LMS's frame often ends below the window's edge, and Continue with it. The course takes only the part that is in view.
 new IntersectionObserver((changes) => {

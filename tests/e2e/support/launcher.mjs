@@ -1,5 +1,6 @@
 // A SCORM package's scripts without a browser. launch.js runs against the mock of Moodle, on a clock that the test moves.
 
+import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { setImmediate as settled } from 'node:timers/promises';
 import { player } from './moodle.mjs';
@@ -16,23 +17,15 @@ const AsyncFunction = (async () => {}).constructor;
 function clock() {
   const timers = new Set();
   let now_ms = Date.UTC(2026, 0);
-  const add = (callback, ms, repeats) => {
-    const timer = { callback, ms, repeats, due_ms: now_ms + ms };
-    timers.add(timer);
-    return timer;
-  };
   const globals = {
     Date: { now: () => now_ms },
-    setTimeout: (callback, ms) => add(callback, ms, false),
-    setInterval: (callback, ms) => add(callback, ms, true),
-    clearInterval: (timer) => timers.delete(timer),
+    setTimeout: (callback, ms) => timers.add({ callback, due_ms: now_ms + ms }),
   };
   async function wait(seconds) {
     for (let second = 0; second < seconds; second += 1) {
       now_ms += 1000;
       for (const timer of [...timers].filter(({ due_ms }) => due_ms <= now_ms)) {
-        timer.due_ms = now_ms + timer.ms;
-        if (!timer.repeats) timers.delete(timer);
+        timers.delete(timer);
         timer.callback();
       }
       await settled();
@@ -45,9 +38,9 @@ function clock() {
  * Opens a package in a tab. `tracks` are the server's values, and `storage` gives the browser's. The tab's `writes` count
  * its calls that may change the LMS. While its `isOffline` is set, its requests are lost.
  */
-export async function opened(tracks, storage, course) {
+export async function opened(tracks, storage, course, { hasPlatform = true } = {}) {
   const { globals, wait, sleep } = clock();
-  const tab = { isOffline: false, writes: 0, wait, sleep };
+  const tab = { isOffline: false, writes: 0, reloads: 0, wait, sleep };
   const API = player(tracks, (changed) => tab.isOffline || Object.assign(tracks, changed));
   for (const name of ['LMSSetValue', 'LMSCommit', 'LMSFinish']) {
     const call = API[name];
@@ -56,10 +49,12 @@ export async function opened(tracks, storage, course) {
       return call(...values);
     };
   }
-  const window = Object.assign(new EventTarget(), { API });
+  const window = Object.assign(new EventTarget(), { API: hasPlatform ? API : undefined, location: { reload: () => (tab.reloads += 1) } });
   const iframe = Object.assign(new EventTarget(), { contentWindow: new EventTarget() });
   const p = { classList: { toggle: (_, isOn) => (tab.isMarked = isOn) } };
-  const elements = { p, iframe, button: new EventTarget() };
+  const dialog = { open: false, showModal: () => (dialog.open = true), close: () => (dialog.open = false) };
+  const elements = { p, iframe, dialog };
+  for (const name of ['button', '#question', '#reason', '#no', '#yes']) elements[name] = new EventTarget();
   const scope = {
     ...globals,
     Ledger,
@@ -78,12 +73,19 @@ export async function opened(tracks, storage, course) {
   return Object.assign(tab, {
     storage: window.netsplitStorage,
     status: () => p.textContent,
+    isAsking: () => dialog.open,
+    /** Presses `no` or `yes` in the dialog, which must be open. */
+    answer(id) {
+      assert.ok(dialog.open, 'the package asks');
+      elements[`#${id}`].dispatchEvent(new Event('click'));
+      return wait(10);
+    },
     fire: (type) => window.dispatchEvent(new Event(type)),
     input: (type) => iframe.contentWindow.dispatchEvent(new Event(type)),
     /** Solves a task with a press, and waits until the package has sent it or given up. */
     solve(task, run) {
       const [lesson, id] = task.split('/');
-      tab.input('pointerdown');
+      tab.input('click');
       tab.storage.setItem(`netsplit.solved.${lesson}`, `${id}=${run}`);
       return wait(10);
     },

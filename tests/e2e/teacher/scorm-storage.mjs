@@ -183,7 +183,67 @@ export default {
     }
   },
 
-  async 'a forgotten tab lowers no score and drops no run, and its win arrives at the next launch'() {
+  async 'after six idle minutes, a student with one device answers once, and two of four tasks score 50'() {
+    const course = { ...COURSE, tasks: [...TASKS, 'raft/d'] };
+    for (const [pass, input] of [['wait', 'click'], ['sleep', 'keydown'], ['wait', 'wheel']]) {
+      const tracks = attempt();
+      const tab = await opened(tracks, browser(), course);
+      await tab[pass](360);
+      assert.deepEqual([tab.isAsking(), tab.status()], [false, 'Tasks solved: 0 of 4']);
+      tab.input(input);
+      await tab.answer('no');
+      for (const task of ['raft/a', 'raft/b']) await tab.solve(task, SHORT[task]);
+      assert.deepEqual([tab.isAsking(), tab.status(), tab.reloads], [false, 'Tasks solved: 2 of 4', 0]);
+      tab.fire('pagehide');
+      assert.deepEqual([tracks['cmi.core.score.raw'], runsIn(tracks)], ['50', lines(SHORT, ['raft/a', 'raft/b'])]);
+      assert.ok(tracks['cmi.core.session_time']);
+    }
+  },
+
+  async 'a task that waits after a break is sent with the answer, and a full score without one'() {
+    const tracks = attempt();
+    const tab = await opened(tracks, browser(), COURSE);
+    tab.sleep(360);
+    await tab.solve('raft/a', SHORT['raft/a']);
+    assert.deepEqual([tracks['cmi.core.score.raw'], tab.isMarked], [undefined, true]);
+    assert.match(tab.status(), /1 of 3 · This is not sent until you answer/);
+    await tab.answer('no');
+    check(tracks, SHORT, ['raft/a']);
+    tab.sleep(360);
+    for (const task of TASKS) await tab.solve(task, SHORT[task]);
+    check(tracks, SHORT);
+  },
+
+  async 'after a break, a tab keeps working offline, in review, without a platform and without storage'() {
+    for (const answer of ['no', 'yes']) {
+      const [tracks, storage] = [attempt(), browser()];
+      const tab = Object.assign(await opened(tracks, storage, COURSE), { isOffline: true });
+      tab.sleep(360);
+      tab.input('click');
+      await tab.answer(answer);
+      await tab.solve('raft/a', SHORT['raft/a']);
+      assert.deepEqual([tab.isAsking(), tab.reloads], [false, 0]);
+      assert.match(tab.status(), /1 of 3 · .*open.* again.* in this browser/);
+      tab.isOffline = false;
+      await (answer === 'no' ? tab.wait(70) : opened(tracks, storage, COURSE));
+      check(tracks, SHORT, ['raft/a']);
+    }
+    for (const [mode, hasPlatform, words] of [['review', true, /1 of 3 · This is a preview/], ['normal', false, /1 of 3 · No learning platform/]]) {
+      const tab = await opened(attempt({ 'cmi.core.lesson_mode': mode }), browser(), COURSE, { hasPlatform });
+      tab.sleep(360);
+      await tab.solve('raft/a', SHORT['raft/a']);
+      assert.equal(tab.isAsking(), false);
+      assert.match(tab.status(), words);
+    }
+    const withoutCopy = await opened(attempt(), fullBrowser, COURSE);
+    withoutCopy.sleep(360);
+    await withoutCopy.solve('raft/a', SHORT['raft/a']);
+    await withoutCopy.answer('yes');
+    assert.equal(withoutCopy.reloads, 0);
+    assert.match(withoutCopy.status(), /cannot keep them.*“Hand in”/);
+  },
+
+  async 'a forgotten tab lowers no score and drops no run, and its win arrives when it opens the activity again'() {
     const course = { ...COURSE, tasks: [...TASKS, 'raft/d'] };
     for (const [length, pass] of [[80, 'wait'], [400, 'wait'], [400, 'sleep']]) {
       const runs = Object.fromEntries(course.tasks.map((task, nth) => [task, runOf(length, nth)]));
@@ -198,8 +258,8 @@ export default {
 
       await laptop.solve('raft/d', runs['raft/d']);
       assert.equal(tracks['cmi.core.score.raw'], '75');
-      assert.match(laptop.status(), /1 of 4 · After a break.* open it again in this browser/);
-      assert.equal(laptop.isMarked, true);
+      await laptop.answer('yes');
+      assert.equal(laptop.reloads, 1);
       laptop.fire('pagehide');
       assert.deepEqual(tracks, before);
 
@@ -208,12 +268,12 @@ export default {
     }
   },
 
-  async 'after a long break nothing writes: no retry, other tab, change of language or leaving'() {
+  async 'after a long break nothing writes unasked: no retry, other tab, change of language or leaving'() {
     const [tracks, storage] = [attempt(), browser()];
     const tab = await opened(tracks, storage, COURSE);
     tab.isOffline = true;
     await tab.solve('raft/a', SHORT['raft/a']);
-    await tab.wait(300);
+    await tab.wait(310);
     const notice = tab.status();
     Object.assign(tab, { isOffline: false, writes: 0 });
     await tab.wait(120);
@@ -224,14 +284,9 @@ export default {
     await tab.wait(10);
     tab.fire('pagehide');
     assert.equal(tab.writes, 0);
-    assert.match(notice, /After a break/);
-    assert.match(tab.status(), /2 \/ 3 · 本页闲置/);
+    assert.match(notice, /until you answer/);
+    assert.match(tab.status(), /2 \/ 3 · 回答关于其他设备/);
     check(tracks, SHORT, ['raft/a', 'raft/b']);
-
-    const withoutCopy = await opened(attempt(), fullBrowser, COURSE);
-    withoutCopy.sleep(3600);
-    await withoutCopy.solve('raft/a', SHORT['raft/a']);
-    assert.match(withoutCopy.status(), /After a break.*“Hand in”/);
   },
 
   async 'short breaks stop nothing, and a long one is not mentioned once all is sent'() {
@@ -245,7 +300,8 @@ export default {
     for (const task of TASKS) await tab.solve(task, SHORT[task]);
     check(tracks, SHORT);
     await tab.wait(600);
-    assert.deepEqual([tab.status(), Boolean(tab.isMarked)], ['Tasks solved: 3 of 3', false]);
+    tab.input('click');
+    assert.deepEqual([tab.status(), tab.isMarked, tab.isAsking()], ['Tasks solved: 3 of 3', false, false]);
   },
 
   async "a design or a quiz's attempt is there at the same student's next launch, or is refused"() {

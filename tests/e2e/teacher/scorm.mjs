@@ -214,7 +214,7 @@ async function checkLeavingAtOnce(visits, { page, tracks }) {
   assert.deepEqual(results.filter(([, value]) => !['100', 'completed'].includes(value)), []);
 }
 
-/** A key in the course keeps the page sending. After a long break a win waits for the next launch. */
+/** A key in the course keeps the page sending. After a long break it asks, and goes on in place or opens the activity again. */
 async function checkBreaks(visits, { page, tracks }) {
   const frame = await played(visits, page, tracks);
   const pass = (minutes) => frame.parentFrame().evaluate((ms) => globalThis.fastForward(() => false, ms, ms), minutes * 60_000);
@@ -224,13 +224,17 @@ async function checkBreaks(visits, { page, tracks }) {
   await keep(frame, 'raft', 'two-terms=2.a');
   assert.equal(tracks['cmi.core.score.raw'], '25');
   await pass(2);
-  await bar(page, /1 of 4 · After a break/);
+  const dialog = page.frameLocator('iframe').getByRole('dialog', { name: /another device/ });
+  await frame.locator('[data-id=two-terms] a').first().press('Shift');
+  await dialog.getByRole('button', { name: 'No, continue here' }).click();
   await keep(frame, 'raft', 'no-leader=2.b');
-  await bar(page, /2 of 4 · After a break/);
-  await page.evaluate(() => document.querySelector('iframe').remove());
-  assert.equal(tracks['cmi.core.score.raw'], '25');
-  await played(visits, page, tracks);
   assert.equal(tracks['cmi.core.score.raw'], '50');
+  await pass(6);
+  await keep(frame, 'locks', 'herd=2.c');
+  await Promise.all([page.waitForEvent('load'), dialog.getByRole('button', { name: 'Yes, open it again' }).click()]);
+  assert.equal(tracks['cmi.core.score.raw'], '50');
+  await played(visits, page, tracks);
+  assert.equal(tracks['cmi.core.score.raw'], '75');
 }
 
 export default {
