@@ -2,8 +2,8 @@
 //!
 //! The promise is at most 15 s and 100 MB on two cores. They are the stored solutions of every lesson,
 //! again and again, as a class sends them. Then a gradebook is filled for 300 and for 3,000 students, with a roster that
-//! shares only their names with it. That should take about ten times as long. Last, 2,000 students of whom a tenth slip
-//! should take at most twice as long as a clean class.
+//! shares only their names with it. That should take about ten times as long. Last, 6,000 students of whom a tenth slip,
+//! or with another class's roster, should take at most twice as long as a clean class.
 
 use netsplit::lessons;
 use std::fs;
@@ -36,8 +36,10 @@ fn main() {
     println!("{SUBMISSIONS} submissions of {} tasks graded in {seconds:.1} s", solutions.len());
     let [small, large] = [300, 3_000].map(|students| seconds_to_fill_gradebook(students, &solutions[0]));
     println!("3,000 students take {:.1} times as long as 300", large / small);
-    let [clean, slipping] = [None, Some(10)].map(|every| seconds_to_grade_class(every, &solutions[0]));
-    println!("2,000 students take {clean:.2} s, and {:.2} times as long if a tenth slip", slipping / clean);
+    let classes = [Class::Clean, Class::Slipping, Class::Unlisted];
+    let [clean, slipping, unlisted] = classes.map(|class| seconds_to_grade_class(class, &solutions[0]));
+    println!("6,000 students take {clean:.2} s, and {:.2} times as long if a tenth slip", slipping / clean);
+    println!("with another class's roster they take {:.2} times as long", unlisted / clean);
 }
 
 /// The seconds that `netsplit grade --into` takes for a class of this size.
@@ -64,19 +66,29 @@ fn seconds_to_fill_gradebook(students: usize, solution: &str) -> f64 {
     from.elapsed().as_secs_f64()
 }
 
-/// The seconds that the marks of 2,000 students take. Every `slips_every`th types a nickname or a wrong ID.
-fn seconds_to_grade_class(slips_every: Option<usize>, solution: &str) -> f64 {
-    const STUDENTS: usize = 2_000;
+#[derive(Copy, Clone, PartialEq)]
+enum Class {
+    Clean,
+    /// Every tenth student types a nickname or a wrong ID.
+    Slipping,
+    /// The roster is that of another class.
+    Unlisted,
+}
+
+/// The seconds that the marks of 6,000 students take.
+fn seconds_to_grade_class(class: Class, solution: &str) -> f64 {
+    const STUDENTS: usize = 6_000;
     const FIRST_ID: usize = 20_270_000;
     let word = |number: usize| {
         String::from_iter(
-            [number / 7, number % 7, number % 5].map(|it| ["ka", "lo", "mi", "ne", "ru", "sa", "to"][it % 7]),
+            [number / 49, number / 7, number % 7].map(|it| ["ka", "lo", "mi", "ne", "ru", "sa", "to"][it % 7]),
         )
     };
     let (mut roster, mut work) = (String::from("name,student id\n"), String::new());
     for student in 0..STUDENTS {
         let (name, id) = (format!("{} {}n", word(student % 47), word(student / 47)), FIRST_ID + student);
-        let signature = match slips_every.filter(|every| student % every == 0).map(|every| student / every % 3) {
+        let signature = match (class == Class::Slipping && student % 10 == 0).then_some(student / 10 % 3) {
+            None if class == Class::Unlisted => format!("{name}a ({})", id + 100_000),
             None => format!("{name} ({id})"),
             Some(0) => format!("Kit {}n ({id})", word(student / 47)),
             Some(1) => format!("{name} ({})", id + 1),
@@ -95,7 +107,8 @@ fn seconds_to_grade_class(slips_every: Option<usize>, solution: &str) -> f64 {
     let from = Instant::now();
     let output = command.output().expect("the program starts");
     let seconds = from.elapsed().as_secs_f64();
-    let questions = String::from_utf8_lossy(&output.stderr).matches("=none").count();
-    assert_eq!(questions, slips_every.map_or(0, |every| STUDENTS / every), "each slip is a question");
+    let messages = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.success(), class == Class::Clean, "{messages}");
+    assert!(messages.lines().count() < 40, "{messages}");
     seconds
 }

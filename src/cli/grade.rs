@@ -13,7 +13,9 @@ use super::{Failure, Outcome, interrupt, marks, warn};
 use crate::homework::check::{Checked, Checker};
 use crate::homework::code::{self, Code};
 use crate::homework::gradebook::Scale;
-use crate::homework::intake::{ARCHIVE_BYTES_MAX, Columns, FILE_BYTES_MAX, Intake, Pile, TaskName, is_systems_own};
+use crate::homework::intake::{
+    ARCHIVE_BYTES_MAX, Columns, Doubt, FILE_BYTES_MAX, Intake, Pile, TaskName, is_systems_own,
+};
 use crate::homework::marks::{Copied, Finding, Marks};
 use crate::homework::quiz::AnswerSheet;
 use crate::homework::{COLUMNS, csv};
@@ -31,6 +33,8 @@ use std::path::{Path, PathBuf};
 const BLOCK: usize = 256;
 /// The most doubts to print. A longer list mostly repeats one cause.
 const DOUBTS_SHOWN: usize = 20;
+/// Of more open submissions than [`DOUBTS_SHOWN`], only this many are printed. Each takes up to nine lines.
+const OPEN_SHOWN: usize = 3;
 
 pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) -> Result<Outcome, Failure> {
     let (syllabus, (class_list, column)) = (marks::syllabus(args)?, marks::gradebook(args)?);
@@ -48,7 +52,7 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
     rules.counts_sites = args.count_site_runs;
     rules.counts_shared = (args.count_shared_runs || args.ignore_shared_runs).then_some(args.count_shared_runs);
     rules.same_students.clone_from(&args.same_student);
-    let marks = Marks::of(&pile.students, &checked, &rules, class_list.as_ref(), lang());
+    let marks = Marks::of(&pile, &checked, &rules, class_list.as_ref(), lang());
     let (column_to_fill, wants_marks) = (class_list.as_ref().zip(column), args.marks || column.is_some());
     let scale = column_to_fill
         .map_or(Ok(Scale::new(args.max)), |(class_list, column)| class_list.scale(column, args.max, &marks, lang()));
@@ -76,13 +80,15 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
             Some((class_list, column)) => output.text(&class_list.filled_file(column, &marks, &scale))?,
             None => print(args, (&pile, &checked, &marks), output)?,
         }
+        if let Some((class_list, column)) = column_to_fill {
+            account += &say!(" Filled the column {:?}.", "已填写 {:?} 列。", class_list.columns()[column]);
+        }
         if wants_marks {
             account += &(lang().pick(" ", "").to_owned() + &scale.words(&marks, lang()));
         }
     }
     marks::unused_answers(&args.same_student, &marks).iter().for_each(|words| warn(words));
-    marks.open.iter().flat_map(marks::open_lines).for_each(|line| warn(&line));
-    doubts.iter().take(DOUBTS_SHOWN).for_each(|doubt| warn(&marks::doubt_words(doubt)));
+    print_questions(&marks, &doubts);
     let is_settled = doubts.is_empty() && marks.open.is_empty();
     if wants_marks && !is_settled {
         account += &marks::withheld_words(&marks, &doubts);
@@ -92,6 +98,19 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
         true => Outcome::Held,
         false => Outcome::Incomplete,
     })
+}
+
+/// Prints what the teacher has to settle.
+fn print_questions(marks: &Marks, doubts: &[Doubt]) {
+    let more = if marks.open.len() > DOUBTS_SHOWN { marks.open.len() - OPEN_SHOWN } else { 0 };
+    marks.open[..marks.open.len() - more].iter().flat_map(marks::open_lines).for_each(|line| warn(&line));
+    if more > 0 {
+        warn(&say!(
+            "Further questions follow when these are answered: {more}.",
+            "回答完这些之后，还有 {more} 个问题。"
+        ));
+    }
+    doubts.iter().take(DOUBTS_SHOWN).for_each(|doubt| warn(&marks::doubt_words(doubt)));
 }
 
 /// Prints the marks, or a row for each hand-in.

@@ -6,6 +6,7 @@ mod downloads;
 mod folders;
 mod given;
 mod guesses;
+mod lists;
 mod marks;
 mod open;
 mod programs;

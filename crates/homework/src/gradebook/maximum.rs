@@ -4,7 +4,7 @@
 //! it in the title (`Lab 2 [Total Pts: 100 Score]`), and Moodle's grading worksheet has a column beside the grade. A
 //! row with `is_participant` comes from that worksheet. If the maximum is unclear, a `Doubt` asks the teacher for it.
 
-use super::{Gradebook, Scale};
+use super::{GRADE_TITLES, Gradebook, Scale};
 use crate::hand_in::{Doubt, Remedy};
 use crate::identity::listed::Listed;
 use crate::marks::Marks;
@@ -31,12 +31,14 @@ impl Gradebook {
             self.student_rows()
                 .all(|it| self.sheet.records[it.record].get(*at) == self.sheet.records[listed.record].get(*at))
         };
-        let maximum_column = self
-            .columns()
-            .iter()
-            .position(is_maximum)
-            .or(listed.is_participant.then_some(column + 1))
-            .filter(is_constant);
+        // Outside Moodle's worksheet, such a column may belong to any assignment, unless it follows "Grade".
+        let is_grade = self.columns().get(column).is_some_and(|it| GRADE_TITLES.contains(&&*it.to_lowercase()));
+        let titled = self.columns().iter().position(is_maximum);
+        let maximum_column = match listed.is_participant {
+            true => titled.or(Some(column + 1)),
+            false => titled.filter(|at| is_grade && *at == column + 1),
+        };
+        let maximum_column = maximum_column.filter(is_constant);
         let is_points = |cells: &&Vec<String>| cells.first().is_some_and(|it| it.trim() == POINTS_POSSIBLE);
         let points_row = self.sheet.records.iter().skip(self.header).take(POINTS_ROWS_SEARCHED).find(is_points);
         let cell = match points_row {

@@ -8,17 +8,18 @@ mod tests;
 
 pub use crate::marks::scale::Scale;
 
-use crate::hand_in::Student;
-use crate::hand_in::columns::{Column, column, is_like_id, is_like_name, is_mail, is_rounded, numbered, rounded_words};
+use crate::hand_in::columns::{Column, column, is_like_name, is_rounded, numbered, rounded_words};
+use crate::hand_in::{Doubt, Pile};
 use crate::identity::given::Given;
+use crate::identity::joining;
 use crate::identity::listed::{self, Listed};
-use crate::intake::class_list::{self, HEADER_ROWS_MAX, known_titles};
+use crate::intake::class_list::{self, has_id};
 use crate::marks::{Marks, Rules};
 use crate::replay::check::Checked;
 use crate::text::{decode, guess_words};
 use engine::i18n::{Lang, say};
-use sheet::Sheet;
-use std::collections::BTreeMap;
+use sheet::{Sheet, open_quote_words};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The largest gradebook, in bytes.
 pub const BYTES_MAX: usize = 8 << 20;
@@ -32,9 +33,18 @@ pub struct Gradebook {
     header: usize,
     /// False for a roster that begins with its first student.
     has_titles: bool,
+    is_roster: bool,
     pub(crate) students: Vec<Listed>,
     /// The rosters that were joined to it.
     rosters: Vec<Gradebook>,
+}
+
+/// The students of a gradebook and its rosters, each once.
+struct Joined {
+    students: Vec<Listed>,
+    /// For each list, a sentence on the columns that were used.
+    accounts: Vec<String>,
+    doubts: Vec<Doubt>,
 }
 
 impl Gradebook {
@@ -51,12 +61,11 @@ impl Gradebook {
     /// The gradebook with the IDs and groups that a roster has for its students.
     #[must_use]
     pub fn with_roster(mut self, roster: &Self) -> Self {
-        listed::enrich(&mut self.students, &roster.students);
         self.rosters.push(roster.clone());
         self
     }
 
-    fn read_students(&self, given: &Given) -> Vec<Listed> {
+    fn read_students(&self, given: &Given) -> listed::Reading {
         let records = &self.sheet.records;
         match records.get(self.header).filter(|_| self.has_titles) {
             Some(titles) => listed::students(titles, records, self.header + 1, given),
@@ -65,12 +74,51 @@ impl Gradebook {
     }
 
     /// The students, read again with what the hand-ins show about the columns.
-    fn students_for(&self, given: &Given) -> Vec<Listed> {
-        let mut again = BTreeMap::from_iter(self.read_students(given).into_iter().map(|it| (it.record, it)));
+    fn joined(&self, given: &Given, lang: Lang) -> Joined {
+        let listed::Reading { students, kinds } = self.read_students(given);
+        let mut again = BTreeMap::from_iter(students.into_iter().map(|it| (it.record, it)));
         let rows = self.students.iter().map(|it| again.remove(&it.record).unwrap_or_else(|| it.clone()));
-        let mut students = listed::without_repeats(rows.collect());
-        self.rosters.iter().for_each(|roster| listed::enrich(&mut students, &roster.students_for(given)));
-        students
+        let students = joining::without_repeats(rows.collect());
+        let mut all = Joined { accounts: vec![self.account(&students, &kinds, lang)], students, doubts: Vec::new() };
+        for roster in self.rosters.iter().map(|roster| roster.joined(given, lang)) {
+            all.doubts.extend(joining::enrich(&mut all.students, &roster.students, lang));
+            all.accounts.extend(roster.accounts);
+        }
+        all
+    }
+
+    /// Says which columns gave the names, IDs and groups of these students.
+    fn account(&self, students: &[Listed], kinds: &[Option<Column>], lang: Lang) -> String {
+        let of_kind =
+            |is_wanted: fn(Column) -> bool| (0..kinds.len()).filter(move |at| kinds[*at].is_some_and(is_wanted));
+        let title = |at: usize| match self.columns().get(at).filter(|title| self.has_titles && !title.is_empty()) {
+            Some(title) => format!("{title:?}"),
+            None => say!(lang, "column {}", "第 {} 列", at + 1),
+        };
+        let words = |columns: BTreeSet<usize>| match Vec::from_iter(columns.into_iter().map(title)) {
+            titles if titles.is_empty() => say!(lang, "none", "无"),
+            titles => titles.join(lang.pick(", ", "、")),
+        };
+        let names = words(students.iter().flat_map(|it| it.name_columns.clone()).collect());
+        let ids = words(students.iter().flat_map(|it| &it.id_cells).map(|cell| cell.column).collect());
+        let groups = words(of_kind(|kind| matches!(kind, Column::Group | Column::Groups)).collect());
+        let list = if self.is_roster { lang.pick("roster", "名单") } else { lang.pick("gradebook", "成绩册") };
+        say!(
+            lang,
+            "Columns used in the {list}: for names {names}; for IDs {ids}; for groups {groups}.",
+            "{list}中用到的列：姓名取自 {names}；标识取自 {ids}；小组取自 {groups}。"
+        )
+    }
+
+    /// A title of names or IDs that the header has twice, as in a list of two halves. "Name 1" and "Name 2" are one.
+    fn repeated_title(&self) -> Option<&String> {
+        let key = |title: &String| {
+            let unnumbered = title.trim_end_matches(|it: char| !it.is_alphabetic());
+            let title = if column(unnumbered).is_some_and(Column::is_name) { unnumbered } else { title };
+            column(title).is_some_and(Column::is_of_students).then(|| title.to_lowercase())
+        };
+        let mut seen = BTreeSet::new();
+        self.columns().iter().find(|title| self.has_titles && key(title).is_some_and(|key| !seen.insert(key)))
     }
 
     fn parse(bytes: &[u8], is_roster: bool, lang: Lang) -> Result<Self, String> {
@@ -82,7 +130,9 @@ impl Gradebook {
                 "它超过 {most} MiB，不会是成绩册"
             ));
         }
-        let sheet = match class_list::as_csv(bytes, lang) {
+        let converted = class_list::as_csv(bytes, lang);
+        let is_csv = converted == Ok(None);
+        let sheet = match converted {
             Ok(None) => Sheet::read(bytes, lang)?,
             _ if !is_roster => {
                 return Err(say!(lang, "it is no CSV file; save it as CSV", "它不是 CSV 文件；请另存为 CSV"));
@@ -101,16 +151,30 @@ impl Gradebook {
             ));
         }
         let records = &sheet.records;
-        let is_header = |cells: &Vec<String>| (cells.len() > 1 || is_roster) && known_titles(cells) > 0;
-        let header_row = records.iter().take(HEADER_ROWS_MAX).position(is_header);
-        let has_id = |cells: &Vec<String>| cells.iter().any(|it| is_mail(it.trim()) || is_like_id(it));
+        let header_row = class_list::header(records, lang)?;
         let is_student = |cells: &Vec<String>| {
-            has_id(cells) || !records.iter().any(has_id) && cells.iter().all(|it| is_like_name(it.trim()))
+            has_id(cells) || !records.iter().any(|it| has_id(it)) && cells.iter().all(|it| is_like_name(it))
         };
         let has_titles = header_row.is_some() || !is_roster || !records.first().is_some_and(is_student);
-        let book =
-            Self { header: header_row.unwrap_or(0), has_titles, sheet, students: Vec::new(), rosters: Vec::new() };
-        let students = book.read_students(&Given::default());
+        let header = header_row.unwrap_or(0);
+        let book = Self { header, has_titles, is_roster, sheet, students: Vec::new(), rosters: Vec::new() };
+        let students = book.read_students(&Given::default()).students;
+        if let Some(title) = book.repeated_title() {
+            let line = book.sheet.line_of(header);
+            let place = if is_csv { say!(lang, " in line {line}", "（第 {line} 行）") } else { String::new() };
+            return Err(say!(
+                lang,
+                "the header{place} repeats the title {title:?}, so a row may hold two students; give each student a row, and each column its own title",
+                "表头{place}中的列名 {title:?} 重复了，一行里可能有两名学生；请让每名学生各占一行，每一列各用一个列名"
+            ));
+        }
+        // Two stray quotes make one cell of the rows between them.
+        let holds_rows = |cell: &String| {
+            cell.contains(['\n', '\r']) && cell.matches(book.sheet.separator).count() + 1 >= book.columns().len()
+        };
+        if let Some(student) = students.iter().find(|it| it.ids.iter().chain([&it.name]).any(holds_rows)) {
+            return Err(open_quote_words(book.sheet.line_of(student.record), lang));
+        }
         if students.is_empty() {
             return Err(say!(
                 lang,
@@ -126,7 +190,7 @@ impl Gradebook {
 
     /// The titles of its columns.
     pub fn columns(&self) -> &[String] {
-        &self.sheet.records[self.header]
+        self.sheet.records.get(self.header).map_or(&[], Vec::as_slice)
     }
 
     /// The column with this title or this number, from one. With neither, Moodle's grade or Canvas's only assignment.
@@ -153,9 +217,8 @@ impl Gradebook {
             }
         };
         if let [one] = (0..titles.len()).filter(is_match).collect::<Vec<_>>()[..] {
-            let names = [Column::Name, Column::FirstName, Column::LastName, Column::Number, Column::Id];
             let title = &titles[one];
-            return match column(title).is_some_and(|kind| names.contains(&kind)) {
+            return match column(title).is_some_and(Column::is_of_students) {
                 true => Err(say!(
                     lang,
                     "the column {title:?} says who the students are, and cannot be filled",
@@ -179,9 +242,14 @@ impl Gradebook {
 }
 
 impl Marks {
-    /// Judges the hand-ins of these students. A gradebook or a roster tells whose each is.
-    pub fn of(students: &[Student], checked: &[Checked], rules: &Rules, book: Option<&Gradebook>, lang: Lang) -> Self {
-        let list = book.map(|book| book.students_for(&Given::of(students)));
-        Self::of_listed(students, checked, rules, list.as_deref(), lang)
+    /// Judges the hand-ins of a pile. A gradebook or a roster tells whose each is.
+    pub fn of(pile: &Pile, checked: &[Checked], rules: &Rules, book: Option<&Gradebook>, lang: Lang) -> Self {
+        let list = book.map(|book| book.joined(&Given::of(&pile.students), lang));
+        let mut marks = Self::of_listed(pile, checked, rules, list.as_ref().map(|it| &*it.students), lang);
+        if let Some(Joined { accounts, doubts, .. }) = list {
+            marks.list_accounts.splice(..0, accounts);
+            marks.doubts.splice(..0, doubts);
+        }
+        marks
     }
 }

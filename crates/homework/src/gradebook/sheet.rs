@@ -22,6 +22,14 @@ pub struct Sheet {
     pub guessed: Option<&'static str>,
 }
 
+pub fn open_quote_words(line: usize, lang: Lang) -> String {
+    say!(
+        lang,
+        "a cell in line {line} begins with a quote, and takes in what follows; close its quote, or remove it",
+        "第 {line} 行有一个单元格以引号开头，把后面的内容都包了进去；请补上右引号，或删去这个引号"
+    )
+}
+
 impl Sheet {
     pub fn read(bytes: &[u8], lang: Lang) -> Result<Self, String> {
         let Some(decoded) = decode(bytes).unless_binary() else {
@@ -38,7 +46,32 @@ impl Sheet {
             text: decoded.text.into_owned(),
         };
         sheet.parse().map_err(|excess| excess.words(lang))?;
-        Ok(sheet)
+        match sheet.starts.iter().find_map(|start| sheet.open_quote(*start)) {
+            Some(offset) => Err(open_quote_words(sheet.line_at(offset), lang)),
+            None => Ok(sheet),
+        }
+    }
+
+    /// The offset of a quote in this record that the end of the file closes, or a quote that opens a later cell.
+    fn open_quote(&self, mut start: usize) -> Option<usize> {
+        loop {
+            let end = self.cell_end(start);
+            let cell = self.text[start..end].trim_end();
+            let runs_on = !cell.ends_with('"') && (cell.contains(ENDS) || cell.contains(self.separator));
+            if cell.starts_with('"') && (runs_on || cell.matches('"').count() % 2 == 1) {
+                return Some(start);
+            }
+            start = self.text[end..].starts_with(self.separator).then_some(end + 1)?;
+        }
+    }
+
+    /// The number of the line in which a record begins, from one.
+    pub fn line_of(&self, record: usize) -> usize {
+        self.line_at(self.starts[record])
+    }
+
+    fn line_at(&self, offset: usize) -> usize {
+        self.text[..offset].replace("\r\n", "\n").split(ENDS).count()
     }
 
     fn parse(&mut self) -> Result<(), Excess> {

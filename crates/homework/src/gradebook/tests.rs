@@ -2,6 +2,7 @@
 
 use super::Gradebook;
 use crate::identity::class::{Class, List};
+use crate::identity::given::Given;
 use crate::intake::Intake;
 use engine::i18n::Lang;
 
@@ -99,7 +100,7 @@ fn a_roster_lends_its_ids_only_to_the_one_student_of_that_name() {
     let roster = list(
         "name,student id\nAda Example,s101\nBo Sample,s102\nChristopher Li,s103\nJulian Roe,s105\nSam Twin,s104\n",
     );
-    let students = book.with_roster(&roster).students;
+    let students = book.with_roster(&roster).joined(&Given::default(), Lang::En).students;
     let ids: Vec<String> = students.iter().map(|it| it.ids.concat()).collect();
     assert_eq!(ids, ["s101", "s102", "", "", "", ""]);
 }
@@ -108,7 +109,7 @@ fn a_roster_lends_its_ids_only_to_the_one_student_of_that_name() {
 fn a_name_that_begins_another_is_not_that_one() {
     let roster = list("name,student id\nWang Lin,s101\nDaniela Roe,s102\n");
     let book = list("name\nWang Li\nDaniel Roe\n").with_roster(&roster);
-    assert!(book.students.iter().all(|it| it.ids.is_empty()));
+    assert!(book.joined(&Given::default(), Lang::En).students.iter().all(|it| it.ids.is_empty()));
 }
 
 #[test]

@@ -15,6 +15,8 @@ pub enum Column {
     Number,
     /// An ID that the student knows.
     Id,
+    /// A count of the rows, which only the cells show.
+    RowNumber,
     Group,
     /// All of a student's groups.
     Groups,
@@ -23,6 +25,17 @@ pub enum Column {
     StartTime,
     /// The score that a SCORM package reported, in per cent.
     Score,
+}
+
+impl Column {
+    pub(crate) const fn is_name(self) -> bool {
+        matches!(self, Self::Name | Self::FirstName | Self::LastName)
+    }
+
+    /// Whether it holds names or IDs.
+    pub(crate) const fn is_of_students(self) -> bool {
+        self.is_name() || matches!(self, Self::Number | Self::Id)
+    }
 }
 
 /// The known titles of each kind of column, separated by `|`, in lower case and without spaces or hyphens.
@@ -107,6 +120,12 @@ pub(crate) fn rounded_words(id: &str, lang: Lang) -> String {
         "a spreadsheet has rounded the ID {id}; download the file again, or format that column as text",
         "电子表格把标识 {id} 四舍五入了；请重新下载文件，或把该列设为文本格式"
     )
+}
+
+/// Whether a cell has what people and programs write where there is no name or ID.
+pub(crate) fn is_placeholder(cell: &str) -> bool {
+    const PLACEHOLDERS: &str = "|-|--|—|?|anonymous|NaN|#N/A|none|None|null|unknown|无";
+    PLACEHOLDERS.split('|').any(|it| it == cell) || ["n/a", "tba", "tbd"].iter().any(|it| it.eq_ignore_ascii_case(cell))
 }
 
 pub(crate) fn is_mail(cell: &str) -> bool {

@@ -48,7 +48,10 @@ impl Given {
             distinct.len() * 3 > cells(rows, *column).count() * 2 && (are_many || found.iter().any(|id| is_like_id(id)))
         };
         (0..kinds.len())
-            .filter(|column| !wanted.is_empty() && !matches!(kinds[*column], Some(Column::Group | Column::Groups)))
+            .filter(|column| {
+                !wanted.is_empty()
+                    && !matches!(kinds[*column], Some(Column::Group | Column::Groups | Column::RowNumber))
+            })
             .filter(holds_ids)
             .collect()
     }

@@ -65,8 +65,14 @@ impl Likeness {
         Self { rows: listed.iter().map(row).collect() }
     }
 
-    /// The `count` rows that are most like open work, the likeliest first.
-    pub fn ranked(&self, work: &Work<'_>, open: &Open, lacks_work: impl Fn(usize) -> bool, count: usize) -> Vec<usize> {
+    /// Those of the `rows` that are like open work, the likeliest first.
+    pub fn ranked(
+        &self,
+        work: &Work<'_>,
+        open: &Open,
+        lacks_work: impl Fn(usize) -> bool,
+        rows: Vec<usize>,
+    ) -> Vec<usize> {
         let mut names = vec![&*work.student.account_name, unsigned_retyped(&work.source.typed).0];
         let mut ids = Vec::from_iter(work.given_ids().map(id_key));
         if names.iter().all(|name| name.is_empty()) {
@@ -76,7 +82,8 @@ impl Likeness {
         }
         let names = Vec::from_iter(names.into_iter().map(Bigrams::of));
         let mut scores = Vec::new();
-        for (row, (own_name, own_ids)) in self.rows.iter().enumerate() {
+        for row in rows {
+            let (own_name, own_ids) = &self.rows[row];
             let by_name =
                 names.iter().map(|name| name.likeness(*own_name)).filter(|it| *it > CHANCE_MAX).max().unwrap_or(0);
             let pairs = ids.iter().flat_map(|id| own_ids.iter().map(move |own| (id, own)));
@@ -87,6 +94,6 @@ impl Likeness {
             }
         }
         scores.sort_by_key(|(score, _)| std::cmp::Reverse(*score));
-        scores.into_iter().take(count).map(|(_, row)| row).collect()
+        scores.into_iter().map(|(_, row)| row).collect()
     }
 }

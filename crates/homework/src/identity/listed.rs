@@ -6,13 +6,11 @@
 use super::folders::may_title_groups;
 use super::given::Given;
 use super::groups::TITLES;
-use super::name_index::NameIndex;
 use super::roster::is_distinctive;
-use super::work::Rows;
 use crate::hand_in::columns::{Column, bare_id, column, is_like_id, is_like_name, is_mail};
-use crate::hand_in::names::{composed, contradict, id_key, joined, plain, words_of};
+use crate::hand_in::names::{composed, contradict, joined, plain, words_of};
 use crate::seat::{plain_id, signed, unsigned_retyped};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// What Moodle's worksheet says of a hand-in that its student has not submitted.
 const DRAFT: [&str; 5] = ["Draft (", "草稿", "Entwurf", "Brouillon", "Borrador"];
@@ -32,6 +30,19 @@ const PATH_CELL_BYTES_MAX: usize = 64;
 /// A longer cell is not taken for a group's name.
 const GROUP_BYTES_MAX: usize = 128;
 
+/// An ID, an address or a platform's number, as it stands in a row.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct IdCell {
+    pub column: usize,
+    pub id: String,
+}
+
+/// A list as it was read, with what each column was taken for.
+pub struct Reading {
+    pub students: Vec<Listed>,
+    pub kinds: Vec<Option<Column>>,
+}
+
 /// A student's row.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Listed {
@@ -39,6 +50,11 @@ pub struct Listed {
     /// The platform's own number, which no student types.
     pub number: Option<String>,
     pub ids: Vec<String>,
+    /// What stands in the place of an ID in other students' rows too, such as a tutor's address.
+    pub shared_ids: Vec<String>,
+    /// Where `number` and `ids` come from.
+    pub id_cells: Vec<IdCell>,
+    pub name_columns: Vec<usize>,
     pub groups: Vec<String>,
     /// In Moodle's worksheet, the cells that may name a group under a title that is not known.
     pub others: Vec<String>,
@@ -76,13 +92,16 @@ impl Listed {
 }
 
 /// The students in the records from `first` on. Without titles, each column is told by its cells.
-pub fn students(titles: &[String], records: &[Vec<String>], first: usize, given: &Given) -> Vec<Listed> {
-    let (kinds, id_columns) = kinds(titles, &records[first.min(records.len())..], given);
-    let parse_rows = |is_moodle| -> Vec<Listed> {
-        let is_end_mark = |cells: &[String]| cells.first().is_some_and(|cell| cell == HIS_END_MARK);
-        let rows = (first..records.len()).filter(|at| records[*at] != titles && !is_end_mark(&records[*at]));
-        rows.filter_map(|at| parse_row(&kinds, &records[at], at, is_moodle)).collect()
+pub fn students(titles: &[String], records: &[Vec<String>], first: usize, given: &Given) -> Reading {
+    let repeats_title = |cells: &[String]| {
+        cells.iter().zip(titles).any(|(cell, title)| cell == title && column(title).is_some_and(Column::is_of_students))
     };
+    let is_row = |cells: &[String]| cells != titles && !repeats_title(cells) && cells[0] != HIS_END_MARK;
+    let rows = || (first..records.len()).filter(|at| is_row(&records[*at]));
+    let (kinds, id_columns) = kinds(titles, &Vec::from_iter(rows().map(|at| records[at].clone())), given);
+    // Students know what stands under "ID", unless it is Canvas's own number and none of them has typed it.
+    let is_number_known = !is_canvas(titles) || id_columns.iter().any(|at| kinds[*at] == Some(Column::Number));
+    let parse_rows = |is_moodle| Vec::from_iter(rows().filter_map(|at| parse_row(&kinds, &records[at], at, is_moodle)));
     let mut students = parse_rows(true);
     // The rows were read as Moodle's worksheet. Read them again as a plain list if numbers are missing or repeat:
     // "Group 3" looks like "Participant 3".
@@ -104,22 +123,48 @@ pub fn students(titles: &[String], records: &[Vec<String>], first: usize, given:
         let names: BTreeSet<String> = rows_with_id().map(|it| it.name.clone()).collect();
         let end = rows_with_id().next_back().map_or(0, |last| last.record + 1);
         students.retain(|it| it.record <= end || !names.contains(&it.name));
+        let is_numbered = |(cell, kind): (&String, &Option<Column>)| {
+            !cell.is_empty() && matches!(kind, Some(Column::RowNumber | Column::Id))
+        };
         students.retain_mut(|it| {
-            it.may_be_remark = it.id().is_none();
+            it.may_be_remark = it.id().is_none() && !records[it.record].iter().zip(&kinds).any(is_numbered);
             !it.may_be_remark || is_like_name(&it.name) && !is_heading(&it.name)
         });
     }
     for student in &mut students {
         student.may_be_remark |= student.name == TEST_STUDENT;
-        // A platform's number stays that, even if students have typed it.
-        let is_typed_number = id_columns.iter().any(|at| kinds[*at] == Some(Column::Number));
-        student.number.iter().filter(|_| is_typed_number).for_each(|id| kit::add_once(&mut student.ids, id.clone()));
+        if let Some(number) = student.number.clone().filter(|_| is_number_known && !student.is_participant) {
+            kit::add_once(&mut student.ids, number);
+        }
     }
     mark_merged(&mut students);
     for (at, kind) in kinds.iter().enumerate() {
         keep_cells(&mut students, titles.get(at).map_or("", |it| it), *kind, |record| records[record].get(at));
     }
-    students
+    Reading { students, kinds }
+}
+
+fn is_canvas(titles: &[String]) -> bool {
+    titles.iter().any(|title| title.starts_with("SIS ")) || titles.iter().take(3).eq(["Student", "ID", "Section"])
+}
+
+/// Whether a column counts its rows. They may have been sorted since, or some deleted. Under an unknown title, numbers
+/// that repeat may be those of groups.
+fn has_row_numbers(rows: &[Vec<String>], column: usize, may_repeat: bool) -> bool {
+    let cells = Vec::from_iter(rows.iter().filter_map(|row| row.get(column)).filter(|cell| !cell.is_empty()));
+    let numbers = Vec::from_iter(cells.iter().filter_map(|cell| bare_id(cell).parse::<u64>().ok()));
+    numbers.len() * 2 > cells.len()
+        && numbers.iter().all(|number| *number <= 2 * rows.len() as u64)
+        && (may_repeat || BTreeSet::from_iter(&numbers).len() == numbers.len())
+}
+
+/// Whether most cells of a column are a second ID of one kind in their row, and so somebody else's.
+fn has_partners_ids(rows: &[Vec<String>], column: usize, kinds: &[Option<Column>]) -> bool {
+    let is_second = |row: &&Vec<String>| {
+        let mut ids = row.iter().zip(kinds).filter(|(_, kind)| **kind == Some(Column::Id));
+        row.get(column).is_some_and(|cell| ids.any(|(id, _)| contradict(id, cell)))
+    };
+    rows.iter().filter(is_second).count() * 2 > rows.len()
 }
 
 /// Gives the students their cells of a column, if those may stand in the paths of their work.
@@ -147,7 +192,8 @@ fn keep_cells<'a>(
         // Groups with real names are looked up through `groups`. Only codes such as "7" need to be kept here.
         let is_code = !is_distinctive(&own) || own.bytes().all(|it| it.is_ascii_digit());
         let is_numbered_group = kind == Some(Column::Group) && is_code;
-        if is_unique && kind.is_none() {
+        let is_partners = own.contains(char::is_numeric) && student.ids.iter().any(|id| contradict(id, &own));
+        if is_unique && kind.is_none() && !is_partners {
             student.unique_cells.push((title.to_owned(), own));
         } else if !is_unique && (may_name_folders || is_numbered_group) {
             student.repeated_cells.push((title.to_owned(), plain(&bare_id(&own))));
@@ -207,6 +253,9 @@ fn kinds(titles: &[String], rows: &[Vec<String>], given: &Given) -> (Vec<Option<
         let is_empty = rows.iter().filter_map(|row| row.get(at)).all(|cell| cell.trim().is_empty());
         match kind {
             Some(Column::Name) if is_empty && at > 0 => *kind = None,
+            None | Some(Column::Number) if !is_canvas(titles) && has_row_numbers(rows, at, kind.is_some()) => {
+                *kind = Some(Column::RowNumber)
+            }
             // GitHub Classroom's "identifier" is whatever the teacher entered, and its "name" what the student did.
             Some(Column::Number) if holds(at, |cell| is_like_name(cell) && cell.contains(' '), MOST) => {
                 *kind = Some(Column::Name)
@@ -216,7 +265,9 @@ fn kinds(titles: &[String], rows: &[Vec<String>], given: &Given) -> (Vec<Option<
     }
     let id_columns = given.id_columns(&kinds, rows);
     for at in &id_columns {
-        kinds[*at] = kinds[*at].filter(|kind| *kind == Column::Number).or(Some(Column::Id));
+        if kinds[*at].is_some() || !has_partners_ids(rows, *at, &kinds) {
+            kinds[*at] = kinds[*at].filter(|kind| *kind == Column::Number).or(Some(Column::Id));
+        }
     }
     let unknown = |kinds: &[Option<Column>]| (0..kinds.len()).filter(|at| kinds[*at].is_none()).collect::<Vec<_>>();
     if !kinds.contains(&Some(Column::Id)) && !kinds.contains(&Some(Column::Number)) {
@@ -225,7 +276,7 @@ fn kinds(titles: &[String], rows: &[Vec<String>], given: &Given) -> (Vec<Option<
             kinds[at] = Some(Column::Id);
         }
     }
-    let has_names = [Column::Name, Column::FirstName, Column::LastName].iter().any(|kind| kinds.contains(&Some(*kind)));
+    let has_names = kinds.iter().flatten().any(|kind| kind.is_name());
     if !has_names && (titles.is_empty() || kinds.contains(&Some(Column::Id))) {
         let candidates = unknown(&kinds).into_iter().filter(|at| holds(*at, is_like_name, MANY));
         let found = given.name_columns(candidates.collect(), rows);
@@ -260,16 +311,20 @@ fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodl
     };
     let first = cells.first().filter(|_| is_moodle && kinds[0].is_none_or(|it| it == Column::Number));
     let participant = first.and_then(|cell| participant(cell.trim()));
-    let mails = cells.iter().map(|cell| cell.trim()).filter(|cell| is_mail(cell));
-    let id = |cell| plain_id(&bare_id(cell));
-    let mut ids: Vec<String> = cells_of_kind(Some(Column::Id)).chain(mails).map(id).collect();
-    ids.dedup();
-    let number = participant.or(cells_of_kind(Some(Column::Number)).next()).map(id);
-    // "ID" is an internal number in Canvas's export, which begins with the name. In a teacher's own table without
-    // other IDs, it is the ID that students know.
-    if ids.is_empty() && participant.is_none() && kinds[0] != Some(Column::Name) {
-        ids.extend(number.clone());
-    }
+    let filled = || cells.iter().enumerate().filter(|(_, cell)| cell.contains(char::is_alphanumeric));
+    let columns_of = |kind| filled().map(|(at, _)| at).filter(move |at| kinds[*at] == Some(kind));
+    let id_cell = |column: usize, cell: &str| IdCell { column, id: plain_id(&bare_id(cell)) };
+    let mails = filled().filter(|(_, cell)| is_mail(cell)).map(|(at, _)| at);
+    let id_columns = kit::distinct(columns_of(Column::Id).chain(mails));
+    let mut id_cells = Vec::from_iter(id_columns.into_iter().map(|at| id_cell(at, &cells[at])));
+    let ids = kit::distinct(id_cells.iter().map(|cell| cell.id.clone()));
+    let number_cell = columns_of(Column::Number).next().map(|at| id_cell(at, &cells[at]));
+    let number_cell = participant.map(|number| id_cell(0, number)).or(number_cell);
+    let number = number_cell.as_ref().map(|cell| cell.id.clone());
+    id_cells.extend(number_cell);
+    let parts = columns_of(Column::FirstName).chain(columns_of(Column::LastName));
+    let whole = columns_of(Column::Name).next().or(participant.map(|_| 1));
+    let name_columns = whole.into_iter().chain(parts).collect();
     let [first_names, last_names] =
         [Column::FirstName, Column::LastName].map(|kind| cells_of_kind(Some(kind)).collect::<Vec<_>>());
     let name = match (cells_of_kind(Some(Column::Name)).next(), participant) {
@@ -289,6 +344,8 @@ fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodl
         name: composed(&name).into_owned(),
         number,
         ids,
+        id_cells,
+        name_columns,
         groups: cells_of_kind(Some(Column::Group)).map(str::to_owned).chain(further_groups).collect(),
         others: others().filter(|cell| cell.len() <= GROUP_BYTES_MAX).map(str::to_owned).collect(),
         record,
@@ -296,70 +353,4 @@ fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodl
         is_draft: others().any(|cell| DRAFT.iter().any(|word| cell.starts_with(word))),
         ..Listed::default()
     })
-}
-
-/// Each student once. Rows with one ID and one name, but for further words, are one student's, as in a list with a row for each section.
-pub(crate) fn without_repeats(rows: Vec<Listed>) -> Vec<Listed> {
-    let (mut students, mut index_by_id) = (Vec::<Listed>::new(), BTreeMap::new());
-    for row in rows {
-        let words = words_of(&row.name);
-        let is_same = |index: &usize| {
-            let others = words_of(&students[*index].name);
-            words.iter().all(|word| others.contains(word)) || others.iter().all(|word| words.contains(word))
-        };
-        let first_with_id = row.id().map(|id| *index_by_id.entry(id_key(id)).or_insert(students.len()));
-        let index = first_with_id.filter(|index| *index < students.len() && is_same(index)).unwrap_or(students.len());
-        let Some(first) = students.get_mut(index) else {
-            students.push(row);
-            continue;
-        };
-        first.repeats.push(row.record);
-        first.ids.extend(row.ids);
-        first.groups.extend(row.groups);
-        first.repeated_cells.extend(row.repeated_cells);
-    }
-    students
-}
-
-/// Gives each student the IDs and groups that a roster has for them: by an ID, or else by a name that each list has once.
-pub(crate) fn enrich(students: &mut [Listed], roster: &[Listed]) {
-    let ids = roster.iter().zip(0..).flat_map(|(it, row)| it.ids.iter().map(move |id| (id_key(id), row)));
-    let ids: BTreeMap<String, usize> = ids.collect();
-    let by_id = |own: &Listed| own.ids.iter().find_map(|id| ids.get(&id_key(id)).copied());
-    let (mut candidates, mut match_counts) = (namesakes(students, roster), vec![0; roster.len()]);
-    for (own, rows) in students.iter().zip(&mut candidates) {
-        if let Some(row) = by_id(own) {
-            *rows = Rows::from([row]);
-        }
-        rows.iter().for_each(|row| match_counts[*row] += 1);
-    }
-    for (own, rows) in students.iter_mut().zip(candidates) {
-        let contradicts_own_id = |id: &String| own.ids.iter().any(|other| contradict(id, other));
-        let is_sole_match = |row: &usize| {
-            rows.len() == 1 && match_counts[*row] == 1 && !roster[*row].ids.iter().any(contradicts_own_id)
-        };
-        if let Some(row) = by_id(own).or(rows.first().copied().filter(is_sole_match)) {
-            own.ids.extend_from_slice(&roster[row].ids);
-            own.unique_cells.extend_from_slice(&roster[row].unique_cells);
-            own.repeated_cells.extend_from_slice(&roster[row].repeated_cells);
-            own.groups.extend_from_slice(&roster[row].groups);
-            own.may_be_merged |= roster[row].may_be_merged;
-        }
-    }
-}
-
-/// The roster rows that have each student's name. Failing that, one list may have a middle name that the other lacks.
-fn namesakes(students: &[Listed], roster: &[Listed]) -> Vec<Rows> {
-    let [own_index, index] = [students, roster].map(|list| NameIndex::new(list.iter().map(|it| &it.name)));
-    let mut candidates: Vec<Rows> = students.iter().map(|it| index.with_name(&it.name)).collect();
-    let (taken, open) =
-        (Rows::from_iter(candidates.iter().flatten().copied()), Vec::from_iter(candidates.iter().map(Rows::is_empty)));
-    for (own, student) in students.iter().enumerate().filter(|(own, _)| open[*own]) {
-        candidates[own] = &index.with_all_words(&words_of(&student.name)) - &taken;
-    }
-    for (row, listed) in roster.iter().enumerate().filter(|(row, _)| !taken.contains(row)) {
-        let longer = own_index.with_all_words(&words_of(&listed.name)).into_iter();
-        longer.filter(|own| open[*own]).for_each(|own| _ = candidates[own].insert(row));
-    }
-    candidates
 }

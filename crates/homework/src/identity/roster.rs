@@ -37,6 +37,8 @@ pub struct Roster<'a> {
     groups: Groups,
     /// Possible groups: the cells under unknown titles in Moodle's grading worksheet.
     others: Groups,
+    /// The unknown titles of columns whose cells were found in the paths, and so taken for IDs.
+    pub titles_in_paths: Vec<String>,
     /// How many parts all paths begin with. Those are the teacher's own folders.
     pub shared: usize,
     /// The names that were typed in each group's files, or that those files bear.
@@ -53,7 +55,9 @@ impl<'a> Roster<'a> {
                 keys.for_each(|key| _ = index.entry(key).or_default().insert(row))
             };
             enter(&mut roster.numbers, &mut one.number.iter().cloned());
-            enter(&mut roster.ids, &mut one.ids.iter().flat_map(|id| with_local_part(id)).map(id_key));
+            // A shared value fits several rows, and so decides nothing alone.
+            let ids = one.ids.iter().chain(&one.shared_ids);
+            enter(&mut roster.ids, &mut ids.flat_map(|id| with_local_part(id)).map(id_key));
             one.groups.iter().for_each(|name| roster.groups.add(name, row));
             one.others.iter().for_each(|cell| roster.others.add(cell, row));
         }
@@ -95,6 +99,7 @@ impl<'a> Roster<'a> {
             let varies = sources.len() == 1 || found.iter().any(|rows| *rows != found[0]);
             varies && found.len() * 2 >= sources.len()
         });
+        self.titles_in_paths = columns.keys().map(|title| (*title).to_owned()).collect();
         for (cell, rows) in columns.into_values().flatten() {
             self.ids.entry(cell).or_default().extend(rows);
         }

@@ -5,13 +5,13 @@ use super::lines::Tasks;
 use super::table::Table;
 use super::{markup, workbook};
 use crate::hand_in::Columns;
-use crate::hand_in::columns::{Column, column};
+use crate::hand_in::columns::{Column, column, is_like_id, is_mail};
 use crate::text::decode;
 use engine::i18n::{Lang, say};
 use std::collections::BTreeSet;
 
 /// How many rows are searched for the header.
-pub(crate) const HEADER_ROWS_MAX: usize = 20;
+const HEADER_ROWS_MAX: usize = 20;
 
 /// The rows of a sheet or a table that are not empty.
 pub type Cells = Vec<Vec<String>>;
@@ -54,14 +54,43 @@ fn read_zip(bytes: &[u8], table: &mut Table<'_>, lang: Lang) -> Result<(), Refus
     }
 }
 
-/// How many cells of a row are known titles.
-pub(crate) fn known_titles(cells: &[String]) -> usize {
-    cells.iter().filter(|cell| column(cell).is_some_and(|kind| kind != Column::Score)).count()
+/// The kinds of a row's known titles. A word that the next or the last row has in the same place, as in a column of
+/// roles, is no title.
+fn titles(rows: &[Vec<String>], row: usize) -> Vec<Column> {
+    let neighbours = [row.wrapping_sub(1), row + 1].map(|at| rows.get(at).filter(|other| **other != rows[row]));
+    let is_value = |at: usize| {
+        let is_same = |other: &&Vec<String>| other.get(at) == rows[row].get(at) && other.len() == rows[row].len();
+        at > 0 && neighbours.iter().flatten().any(is_same)
+    };
+    let kinds = rows[row].iter().enumerate().filter(|(at, _)| !is_value(*at)).filter_map(|(_, cell)| column(cell));
+    kinds.filter(|kind| *kind != Column::Score).collect()
 }
 
-/// The index of the first row with the most known titles. A line such as "Name: Networks" may stand above it.
-fn header(sheet: &Cells) -> usize {
-    (0..sheet.len().min(HEADER_ROWS_MAX)).rev().max_by_key(|row| known_titles(&sheet[*row])).unwrap_or(0)
+pub(crate) fn has_id(cells: &[String]) -> bool {
+    cells.iter().any(|cell| is_mail(cell) || is_like_id(cell))
+}
+
+/// The index of a list's header, in any format: the first row with the most known titles. Lines such as "Group, Tuesday"
+/// or "Email, office@example.edu" may stand above it, but no other list.
+pub(crate) fn header(rows: &[Vec<String>], lang: Lang) -> Result<Option<usize>, String> {
+    let of_students = |row: usize| titles(rows, row).into_iter().filter(|kind| kind.is_of_students()).count();
+    let rank = |row: &usize| {
+        let cells = &rows[*row];
+        (!cells.iter().any(|cell| is_mail(cell)), titles(rows, *row).len(), of_students(*row), cells.len())
+    };
+    let titled = (0..rows.len().min(HEADER_ROWS_MAX)).filter(|row| !titles(rows, *row).is_empty());
+    let Some(header) = titled.clone().rev().max_by_key(rank) else { return Ok(None) };
+    let is_listed = |row: usize| has_id(&rows[row]) && titles(rows, row).is_empty();
+    let mut above = titled.filter(|row| row + 2 < header && of_students(*row) > 0);
+    if let Some(other) = above.find(|row| is_listed(row + 1) && is_listed(row + 2)) {
+        let [other, header] = [other, header].map(|row| rows[row].join(", "));
+        return Err(say!(
+            lang,
+            "both {other:?} and {header:?} may be the header of the class; remove the rows that are not part of its list",
+            "{other:?} 和 {header:?} 都可能是名单的表头；请删去不属于名单的行"
+        ));
+    }
+    Ok(Some(header))
 }
 
 /// The sheets with the most known titles, such as one for each section, as one CSV file.
@@ -69,10 +98,10 @@ fn joined(mut sheets: Vec<Cells>, lang: Lang) -> Result<Vec<u8>, String> {
     sheets.retain(|sheet| !sheet.is_empty());
     for sheet in &mut sheets {
         sheet.iter_mut().flatten().for_each(|cell| *cell = Vec::from_iter(cell.split_whitespace()).join(" "));
-        sheet.drain(..header(sheet));
+        sheet.drain(..header(sheet, lang)?.unwrap_or(0));
     }
-    let most = sheets.iter().map(|sheet| known_titles(&sheet[0])).max();
-    sheets.retain(|sheet| Some(known_titles(&sheet[0])) == most);
+    let most = sheets.iter().map(|sheet| titles(sheet, 0).len()).max();
+    sheets.retain(|sheet| Some(titles(sheet, 0).len()) == most);
     if sheets.iter().any(|sheet| sheet[0] != sheets[0][0]) {
         return Err(say!(
             lang,

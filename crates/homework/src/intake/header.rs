@@ -10,14 +10,10 @@
 
 use super::links::links;
 use crate::hand_in::Columns;
-use crate::hand_in::columns::{Column, column, is_like_id, is_like_name, is_mail, place};
+use crate::hand_in::columns::{Column, column, is_like_id, is_like_name, is_mail, is_placeholder, place};
 use crate::hand_in::names::joined;
 use crate::hand_in::who::{Basis, Who};
 use std::collections::{BTreeMap, BTreeSet};
-
-/// What people and programs write where there is no name or ID.
-#[rustfmt::skip]
-const BLANKS: [&str; 13] = ["", "-", "--", "—", "?", "anonymous", "NaN", "#N/A", "none", "None", "null", "unknown", "无"];
 
 /// Titles, in lower case, of columns whose cells can look like a person's name.
 const NAMES_OF_THINGS: [&str; 5] = ["problem name", "course name", "assignment name", "activity name", "quiz name"];
@@ -273,9 +269,8 @@ fn filled_cells(cells: &[String], columns: &[usize]) -> Vec<String> {
     cells
         .filter(|cell| {
             let is_error = cell.starts_with('#') && cell.ends_with(['!', '?']);
-            let is_blank = BLANKS.contains(&cell.as_str()) || cell.eq_ignore_ascii_case("n/a");
             // Below a cell that spans rows, a link may have moved into a column of names.
-            !is_error && !is_blank && links(cell).is_empty()
+            !is_error && !is_placeholder(cell) && links(cell).is_empty()
         })
         .cloned()
         .collect()

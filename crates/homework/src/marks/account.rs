@@ -1,9 +1,10 @@
 //! The short account that ends a grading: what was read, who was found and how, and whose total is in doubt.
 
 use super::Marks;
-use crate::hand_in::Pile;
 use crate::hand_in::who::Basis;
-use crate::identity::work::By;
+use crate::hand_in::{Doubt, Pile, Remedy};
+use crate::identity::class::Class;
+use crate::identity::work::{By, Why};
 use engine::i18n::{Lang, say};
 
 impl Marks {
@@ -18,7 +19,7 @@ impl Marks {
         self.other_course_caution(lang).into_iter().chain(self.of_question.clone()).chain(students).collect()
     }
 
-    /// The files of this pile that were read and skipped, the students, and how they were recognised.
+    /// The files of this pile that were read and skipped, the students, and by what they were recognised.
     pub fn account(&self, pile: &Pile, lang: Lang) -> String {
         let ((all, skipped), students) = (
             pile.counts,
@@ -34,11 +35,52 @@ impl Marks {
             .ways
             .iter()
             .map(|(method, count)| say!(lang, "{} ({count})", "{}（{count}）", describe_method(*method, lang)));
-        match ways.collect::<Vec<_>>().join(lang.pick(", ", "、")) {
+        let found = match ways.collect::<Vec<_>>().join(lang.pick(", ", "、")) {
             ways if ways.is_empty() => counts,
             ways => say!(lang, "{counts} Recognised by {ways}.", "{counts}识别依据：{ways}。"),
-        }
+        };
+        [&[found], &self.list_accounts[..]].concat().join(lang.pick(" ", ""))
     }
+
+    /// The doubt that the list is that of another class. Namesakes do match it.
+    pub(super) fn nobody_matches(&self, class: &Class<'_>) -> Option<Doubt> {
+        let fits_several = class.work.iter().any(|work| work.open().is_some_and(|open| open.why == Why::Several));
+        let is_any_found = self.ways.keys().any(Result::is_ok) || self.open.iter().any(|it| it.has_exact_id);
+        if !class.has_list || self.open.len() < 2 || is_any_found || fits_several {
+            return None;
+        }
+        let (student, lang) = (class.work.first()?.student, class.lang);
+        let advice = match student.basis {
+            Basis::Moodle => say!(
+                lang,
+                "For Moodle's ZIP file, take the grading worksheet of the same assignment",
+                "对于 Moodle 的 ZIP 文件，请使用同一份作业的评分工作表"
+            ),
+            Basis::Canvas => say!(
+                lang,
+                "For Canvas's ZIP file, take the export of the same course's gradebook",
+                "对于 Canvas 的 ZIP 文件，请使用同一门课程导出的成绩册"
+            ),
+            _ => say!(
+                lang,
+                "Take a list of this class that has the IDs, mail addresses or names on the hand-ins",
+                "请使用本班的名单，其中应含有作业上所写的学号、邮箱或姓名"
+            ),
+        };
+        let first = &student.name;
+        let words = say!(
+            lang,
+            "none of those who handed in, such as {first}, matches a student in the list. {advice}",
+            "提交作业的人（例如 {first}）都对不上名单中的学生。{advice}"
+        );
+        Some(Doubt::new(&words, Remedy::OtherFile))
+    }
+}
+
+pub(super) fn columns_in_paths(titles: &[String], lang: Lang) -> Vec<String> {
+    let words =
+        |title| say!(lang, "The column {title:?} gave the IDs in files' paths.", "文件路径中的标识取自 {title:?} 列。");
+    titles.iter().map(words).collect()
 }
 
 /// Describes how students were identified: in the roster (`Ok`), or from the hand-in alone (`Err`).

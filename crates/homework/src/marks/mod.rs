@@ -16,7 +16,7 @@ mod table;
 pub use open::{Candidate, OpenSubmission, SeedsOf};
 
 use crate::hand_in::who::Basis;
-use crate::hand_in::{Doubt, Pile, Remedy, Student};
+use crate::hand_in::{Doubt, Pile, Remedy};
 use crate::identity::class::{Author, Class, List};
 use crate::identity::listed::Listed;
 use crate::identity::unlisted::Unlisted;
@@ -253,7 +253,9 @@ pub struct Marks {
     pub(crate) ways: BTreeMap<Result<By, Basis>, usize>,
     /// The warning about runs that came with the question, such as a model answer.
     of_question: Option<String>,
-    doubts: Vec<Doubt>,
+    /// Sentences on the columns that were used in the lists of the class.
+    pub(crate) list_accounts: Vec<String>,
+    pub(crate) doubts: Vec<Doubt>,
     /// The indexes of the doubts in `Pile::doubts` that the roster has not settled.
     unsettled: BTreeSet<usize>,
 }
@@ -261,13 +263,13 @@ pub struct Marks {
 impl Marks {
     /// Implements [`Marks::of`]. It takes the gradebook's rows, because this module may not import `gradebook`.
     pub(crate) fn of_listed(
-        students: &[Student],
+        pile: &Pile,
         checked: &[Checked],
         rules: &Rules,
         list: Option<&[Listed]>,
         lang: Lang,
     ) -> Self {
-        let checked = &*rules.with_present_tasks(checked);
+        let (students, checked) = (&pile.students, &*rules.with_present_tasks(checked));
         let unlisted = Unlisted::new(if list.is_some() { &[] } else { students });
         let class = Class::new(students, list.map_or(List::Made(&unlisted), List::Given), &rules.same_students, lang);
         let seats = rules.key.as_ref().map(|key| Seats::new(&class, checked, key, rules.accepts_any_seed));
@@ -280,6 +282,7 @@ impl Marks {
             package_tasks: rules.tasks.iter().filter(|task| task.split('/').next() != Some(workshop::ID)).count(),
             is_of_package: !checked.is_empty()
                 && checked.iter().all(|it| students[it.student].sources[it.source].is_of_package),
+            list_accounts: account::columns_in_paths(&class.roster.titles_in_paths, lang),
             doubts: class.doubts.clone(),
             unsettled: class.unsettled.clone(),
             ..Self::default()
@@ -306,13 +309,7 @@ impl Marks {
             let way = author.by.filter(|by| class.has_list || *by == By::Answer).ok_or(author.student.basis);
             *all.ways.entry(way).or_default() += 1;
         }
-        if class.has_list
-            && all.ways.keys().all(Result::is_err)
-            && all.open.len() > 1
-            && !all.open.iter().any(|it| it.has_exact_id)
-        {
-            all.doubts.push(nobody_matches(students, lang).local());
-        }
+        all.doubts.extend(all.nobody_matches(&class).map(Doubt::local));
         if let Some(words) = all.other_seeds_words(lang).filter(|_| !all.open.is_empty()) {
             all.doubts.push(Doubt::new(&words, Remedy::OtherFile).local());
         }
@@ -495,31 +492,4 @@ fn with_notes(marks: Vec<Mark>, authors: &[Vec<&Author<'_>>], class: &Class<'_>,
     }
     kept.sort_by_cached_key(|mark| (mark.name.to_lowercase(), mark.id.clone()));
     kept
-}
-
-fn nobody_matches(students: &[Student], lang: Lang) -> Doubt {
-    let advice = match students.first().map(|student| student.basis) {
-        Some(Basis::Moodle) => say!(
-            lang,
-            "For Moodle's ZIP file, take the grading worksheet of the same assignment",
-            "对于 Moodle 的 ZIP 文件，请使用同一份作业的评分工作表"
-        ),
-        Some(Basis::Canvas) => say!(
-            lang,
-            "For Canvas's ZIP file, take the export of the same course's gradebook",
-            "对于 Canvas 的 ZIP 文件，请使用同一门课程导出的成绩册"
-        ),
-        _ => say!(
-            lang,
-            "Take a list of this class that has the IDs, mail addresses or names on the hand-ins",
-            "请使用本班的名单，其中应含有作业上所写的学号、邮箱或姓名"
-        ),
-    };
-    let first = students.first().map_or("", |student| &student.name);
-    let words = say!(
-        lang,
-        "none of those who handed in, such as {first}, matches a student in the list. {advice}",
-        "提交作业的人（例如 {first}）都对不上名单中的学生。{advice}"
-    );
-    Doubt::new(&words, Remedy::OtherFile)
 }

@@ -12,6 +12,9 @@ use crate::replay::check::Checked;
 use engine::i18n::say;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// Only so many open submissions are compared with the whole list. The others' turn comes when those are answered.
+const COMPARED_MAX: usize = 50;
+
 /// A student or a group that an open submission can be given to.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Candidate {
@@ -109,7 +112,13 @@ impl Asking<'_> {
                     unassigned_tasks.extend(self.tasks_solved(&hand_ins));
                 }
                 let likeness = likeness.get_or_insert_with(|| Likeness::new(class.roster.listed));
-                all.push(self.about_author(work, open, hand_ins, likeness));
+                let compared = match all.len() < COMPARED_MAX {
+                    true => (0..class.roster.listed.len()).collect(),
+                    false => open.named.iter().copied().take(OTHERS_NAMED).collect(),
+                };
+                let tasks = self.tasks_solved(&hand_ins);
+                let alike = likeness.ranked(work, open, |row| self.lacks_any(row, &tasks), compared);
+                all.push(self.about_author(work, open, hand_ins, alike));
             }
         }
         withheld.extend((0..class.roster.listed.len()).filter(|row| self.lacks_any(*row, &unassigned_tasks)));
@@ -140,10 +149,10 @@ impl Asking<'_> {
         Candidate { label: self.class.answers.label_of(rows), name }
     }
 
-    fn about_author(&self, work: &Work<'_>, open: &Open, hand_ins: Vec<usize>, likeness: &Likeness) -> OpenSubmission {
+    fn about_author(&self, work: &Work<'_>, open: &Open, hand_ins: Vec<usize>, alike: Vec<usize>) -> OpenSubmission {
         let (roster, tasks) = (&self.class.roster, self.tasks_solved(&hand_ins));
         let lacks_work = |row| self.lacks_any(row, &tasks);
-        let alike = likeness.ranked(work, open, lacks_work, OTHERS_NAMED).into_iter().map(|row| Rows::from([row]));
+        let alike = alike.into_iter().take(OTHERS_NAMED).map(|row| Rows::from([row]));
         let mut suggested = Vec::from_iter(Some(open.likeliest.clone()).filter(|rows| !rows.is_empty()));
         suggested.extend(alike.filter(|rows| *rows != open.likeliest));
         suggested.truncate(OTHERS_NAMED);

@@ -1,26 +1,17 @@
 //! From a total of points to the grade in a gradebook.
 
 use super::{Mark, Marks};
+use crate::seat::plain_id;
 use engine::i18n::{Lang, say};
 
-/// What stands before a maximum in the title of a column, in lower case: Blackboard's, Brightspace's, a quiz's, a teacher's.
-const BEFORE: [&str; 11] = [
-    "total pts",
-    "maxpoints",
-    " out of",
-    "(out of",
-    "max",
-    "满分",
-    "总分",
-    "gesamtpunkt",
-    "grade/",
-    "bewertung/",
-    "(/",
-];
-/// What follows a maximum in a title.
-const AFTER: [&str; 6] = ["分)", "分）", "points)", "pts)", "punkte)", "points]"];
-/// The most bytes between a keyword of [`BEFORE`] and its number.
-const GAP_BYTES_MAX: usize = 12;
+/// What Blackboard, Brightspace and Moodle's quiz write before the maximum in the title of a column, in lower case.
+const PLATFORM_FORMS: [&str; 5] = ["[total pts", "[gesamtpunkt", "maxpoints:", "grade/", "bewertung/"];
+/// What marks a number as points: before it, and after it.
+const LEADS: [&str; 7] = ["max", "maximum", "out of", "total", "满分", "总分", "/"];
+const UNITS: [&str; 8] = ["points", "point", "pts", "pt", "p", "marks", "punkte", "分"];
+/// What shows that the points in a title may be only a part of the maximum.
+const SIGNS_OF_SUMS: [&str; 10] = ["+", "×", " x ", "plus", "bonus", "extra ", "best ", " each", "每", "加"];
+const CLAUSE_ENDS: [char; 6] = ['(', ')', '[', ']', ',', ';'];
 
 /// How totals become grades.
 #[derive(Copy, Clone, PartialEq, Debug, Default)]
@@ -119,48 +110,74 @@ pub fn is_ambiguous(written: &str) -> bool {
     })
 }
 
-/// The maximum in a column's title, as text. It is the number shortly after a keyword of [`BEFORE`], as in "HW 1 (out
-/// of 20)", or else the one just before a keyword of [`AFTER`], as in "HW 1 (20 points)".
+/// A number in a title, with the words of its clause.
+struct Numbered<'a> {
+    /// Spaces may set its thousands apart.
+    number: &'a str,
+    before: &'a str,
+    after: &'a str,
+    /// Whether it stands in the title's first clause, which is the name of the assignment.
+    is_in_name: bool,
+}
+
+impl Numbered<'_> {
+    fn is_points(&self) -> bool {
+        let is_unit =
+            |unit: &&str| self.after.strip_prefix(unit).is_some_and(|it| !it.starts_with(char::is_alphabetic));
+        UNITS.iter().any(is_unit) || self.after.is_empty() && LEADS.iter().any(|lead| self.before.ends_with(lead))
+    }
+
+    /// Whether its clause says nothing else about it, such as "late: -2 points" does.
+    fn is_plain(&self) -> bool {
+        let has_unit = UNITS.contains(&self.after);
+        if !self.is_in_name {
+            return (has_unit || self.after.is_empty()) && (self.before.is_empty() || LEADS.contains(&self.before));
+        }
+        let has_lead = self.after.is_empty() && ["out of", "满分"].iter().any(|lead| self.before.ends_with(lead));
+        (has_unit || has_lead) && self.before.ends_with(char::is_alphanumeric) && !self.number.contains(' ')
+    }
+}
+
+fn numbers(title: &str) -> Vec<Numbered<'_>> {
+    let digits = |text: &str| text.len() - text.trim_start_matches(|it: char| it.is_ascii_digit()).len();
+    let (mut all, mut end) = (Vec::new(), 0);
+    while let Some(start) = title[end..].find(|it: char| it.is_ascii_digit()).map(|at| end + at) {
+        end = start + digits(&title[start..]);
+        while let Some(rest) = title[end..].strip_prefix(['.', ',', ' '])
+            && (digits(rest) == 3 || digits(rest) > 0 && !title[end..].starts_with(' '))
+        {
+            end += 1 + digits(rest);
+        }
+        let [before, after] = [title[..start].rsplit(CLAUSE_ENDS).next(), title[end..].split(CLAUSE_ENDS).next()]
+            .map(|words| words.unwrap_or_default().trim_matches([' ', '.', ':']));
+        let is_in_name = !title[..start].contains(CLAUSE_ENDS);
+        all.push(Numbered { number: &title[start..end], before, after, is_in_name });
+    }
+    all
+}
+
+/// The maximum in a column's title, as text: that of a platform's own form, or the only number that is marked as points,
+/// as in "HW 1 (out of 20)" and "HW 1 (20 points)".
 pub(crate) fn in_title(title: &str) -> Option<String> {
-    let (title, is_number_char) = (title.to_lowercase(), |it: char| it.is_ascii_digit() || it == '.' || it == ',');
+    let title = plain_id(title).replace(char::is_whitespace, " ");
+    if let Some((_, rest)) = PLATFORM_FORMS.iter().find_map(|form| title.rsplit_once(form)) {
+        return Some(numbers(rest.split([']', '>']).next()?).first()?.number.replace(' ', ""));
+    }
     // In Moodle's "Assignment: Best 3 out of 5 (Real)", all but the last bracket is the activity's name.
-    let bracket = title.rfind(['(', '（']).filter(|_| is_moodles_title(&title));
-    let title = &title[bracket.unwrap_or(0)..];
-    let number_after = |mark: &&str| {
-        let rest =
-            title.rsplit_once(mark)?.1.trim_start_matches(|it: char| !it.is_ascii_digit() && !"])）>|".contains(it));
-        let is_near = title.len() - rest.len() <= title.rfind(mark)? + mark.len() + GAP_BYTES_MAX;
-        let unit = rest.trim_start_matches(is_number_char);
-        // A space may set thousands apart.
-        let group = unit.strip_prefix(char::is_whitespace).unwrap_or(unit);
-        let beyond = group.trim_start_matches(|it: char| it.is_ascii_digit());
-        let unit = match group.len() - beyond.len() {
-            3 => beyond.trim_start_matches(is_number_char),
-            _ => unit,
-        };
-        // "10 % of the total" and "max 3 attempts" are no maxima.
-        let is_other_unit = |it: char| {
-            it == '%'
-                || it == '％'
-                || it.is_alphabetic() && *mark == "max" && !unit.trim_start().starts_with(['p', '分'])
-        };
-        Some(&rest[..rest.len() - unit.len()])
-            .filter(|number| is_near && !number.is_empty() && !unit.trim_start().starts_with(is_other_unit))
-    };
-    let number_before = |mark: &&str| title.rsplit_once(mark)?.0.trim_end().rsplit(|it| !is_number_char(it)).next();
-    // "Max-flow 2" has no maximum.
-    let is_usable_keyword = |mark: &&&str| **mark != "max" || ["(max", "[max"].iter().any(|it| title.contains(it));
-    BEFORE
-        .iter()
-        .filter(is_usable_keyword)
-        .find_map(number_after)
-        .or_else(|| AFTER.iter().find_map(number_before))
-        .map(|number| number.replace(char::is_whitespace, ""))
+    let from = title.rfind('(').filter(|_| is_moodles_title(&title)).unwrap_or(0);
+    let points = Vec::from_iter(numbers(&title).into_iter().filter(Numbered::is_points));
+    let is_sum = SIGNS_OF_SUMS.iter().any(|sign| title.replace("c++", "").contains(sign));
+    match &points[..] {
+        [only] if only.is_plain() && !is_sum && title[from..].contains(only.number) => {
+            Some(only.number.replace(' ', ""))
+        }
+        _ => None,
+    }
 }
 
 /// Whether a title has the form of those in Moodle's export, such as "Quiz: Week 1 (Real)".
 fn is_moodles_title(title: &str) -> bool {
-    title.contains([':', '：']) && title.ends_with([')', '）'])
+    title.contains(':') && title.ends_with(')')
 }
 
 #[cfg(test)]
@@ -188,6 +205,21 @@ mod tests {
             ("Lab 2 [Gesamtpunktzahl: 1.000,00 Punkte] |66", Some(1000.0)),
             ("Quiz: Quiz 1 (Real)", None),
             ("Homework 1 (77)", None),
+            ("Lab 1 (max 2 pages) (20 points)", Some(20.0)),
+            ("Lab 1 (max. 3 people, 20 pts)", Some(20.0)),
+            ("C++ lab 1: 20 points", Some(20.0)),
+            ("Lab 1 (max 2 pages)", None),
+            ("Lab 1 (20 + 5 points)", None),
+            ("Lab 1 (20 points, 5 bonus)", None),
+            ("Lab 1 (4 x 5 points)", None),
+            ("Lab 1 (late: -2 points)", None),
+            ("Lab 1 (20 points, late: -2 points)", None),
+            ("Lab 1 (pass: 10 points)", None),
+            ("Lab 1 (5 points per task)", None),
+            ("Lab 1 (10-20 points)", None),
+            ("Lab 1 100 points", None),
+            ("Assignment: Lab (20 points) (Percentage)", None),
+            ("作业1（30分钟）", None),
         ] {
             assert_eq!(in_title(title).and_then(|it| Scale::parse(&it)), expect, "{title}");
         }

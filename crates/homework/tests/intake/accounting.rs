@@ -19,7 +19,7 @@ pub fn marks(pile: &Pile, list: &Gradebook) -> Marks {
         one
     };
     let checked: Vec<Checked> = pile.hand_ins.iter().map(solved).collect();
-    Marks::of(&pile.students, &checked, &rules, Some(list), Lang::En)
+    Marks::of(pile, &checked, &rules, Some(list), Lang::En)
 }
 
 pub fn roster() -> Gradebook {

@@ -24,7 +24,7 @@ impl FittingCourse {
         let courses = MyCourses::new(documents(), lang).items(Kind::Course);
         let counted = courses.iter().enumerate().filter_map(|(index, course)| {
             let rules = Syllabus::read(&course.text).ok()?.rules(chunks::entry, &[]);
-            let marks_in_course = || Marks::of(&graded.pile.students, &graded.checked, &rules, class_list, lang);
+            let marks_in_course = || Marks::of(&graded.pile, &graded.checked, &rules, class_list, lang);
             Some((marks.count_fitting(&graded.checked, &rules, marks_in_course), !course.is_draft, index))
         });
         let (hand_ins, _, index) = counted.max().filter(|(hand_ins, ..)| *hand_ins > 0)?;

@@ -114,7 +114,7 @@ pub fn Results(props: &Props) -> Html {
         let graded = graded.clone()?;
         // The class list is whichever of the two was chosen, or both merged.
         let list = lists.iter().flatten().map(|list| list.1.clone()).reduce(|book, roster| book.with_roster(&roster));
-        let marks = Marks::of(&graded.pile.students, &graded.checked, rules, list.as_ref(), *lang);
+        let marks = Marks::of(&graded.pile, &graded.checked, rules, list.as_ref(), *lang);
         // Another of the teacher's courses, if hand-ins that earn nothing here belong to it.
         let fitting = FittingCourse::find(&graded, &marks, list.as_ref(), *lang);
         Some((Rc::new(MarkedClass { graded, marks, briefs: briefs.clone(), lang: *lang }), fitting))

@@ -1,6 +1,6 @@
 //! The files of a made-up class, as the teacher gets them.
 
-use super::made_up::{Channel, Class, Lines, List, Person, TASKS};
+use super::made_up::{Channel, Class, Lines, Person, TASKS};
 use crate::cli_grade::given::zipped;
 use crate::cli_grade::solution;
 use netsplit::homework::seat::{Seat, signed};
@@ -39,8 +39,12 @@ fn solve(task: &'static str, first_seed: u64) -> String {
 /// How many seeds each person of a class may try, so that two with one ID still make different runs.
 const SEEDS_EACH: u64 = 16;
 
-fn signature(lines: &Lines) -> String {
-    lines.id.as_ref().map_or_else(|| lines.name.clone(), |id| signed(&lines.name, id))
+fn signature(class: &Class, lines: &Lines) -> String {
+    match &lines.id {
+        Some(id) if class.has_ids_in_names => format!("{} {id}", lines.name),
+        Some(id) => signed(&lines.name, id),
+        None => lines.name.clone(),
+    }
 }
 
 /// What the dialog *Hand in* gives.
@@ -49,14 +53,14 @@ fn text(class: &Class, lines: &Lines) -> String {
     let seed = if class.has_own_seeds { Seat::of(KEY, &lines.seeds_id).seed(like) } else { 1_000 + like };
     let line = |task| {
         let address = format!("https://example.org/#/lesson/{LESSON}?run={}", solve(task, seed));
-        submission(&signature(lines), LESSON, task, &address) + "\n"
+        submission(&signature(class, lines), LESSON, task, &address) + "\n"
     };
     TASK_IDS.into_iter().zip(lines.tasks).filter(|(_, is_solved)| *is_solved).map(|(task, _)| line(task)).collect()
 }
 
 /// Where a platform or the teacher puts a person's file.
 fn path(class: &Class, person: &Person, lines: &Lines) -> String {
-    let words = signature(lines).replace(|it: char| it.is_ascii() && !it.is_ascii_alphanumeric(), " ");
+    let words = signature(class, lines).replace(|it: char| it.is_ascii() && !it.is_ascii_alphanumeric(), " ");
     let file = format!("netsplit-{}.txt", Vec::from_iter(words.split_whitespace()).join("-"));
     let Person { first_name, last_name, id, number, .. } = person;
     let name = person.name();
@@ -112,31 +116,4 @@ pub fn download(class: &Class) -> Download {
         false => zipped(&Vec::from_iter(files.iter().map(|(path, text)| (&**path, text.as_bytes())))),
     };
     Download { bytes, senders }
-}
-
-/// The list of the class as CSV.
-pub fn list(class: &Class) -> Option<String> {
-    let listed = class.people.iter().filter(|it| it.is_listed);
-    let row = |it: &Person| {
-        let (group, number) = (it.group.unwrap_or_default(), it.number.to_string());
-        let last_first = format!("{}, {}", it.last_name, it.first_name);
-        match (class.list, class.channel) {
-            (List::Platforms, Channel::Moodle) => csv([&*format!("Participant {number}"), &it.name(), group]) + "\n",
-            (List::Platforms, _) => csv([&*last_first, &number, &format!("user{number}")]) + "\n",
-            _ => {
-                let sections = if class.is_listed_twice && it.number.is_multiple_of(3) { 2 } else { 1 };
-                ["Lecture", "Lab"][..sections]
-                    .iter()
-                    .map(|section| csv([&*it.id, &last_first, group, section]) + "\n")
-                    .collect()
-            }
-        }
-    };
-    let titles = match (class.list, class.channel) {
-        (List::None, _) => return None,
-        (List::Platforms, Channel::Moodle) => "Identifier,Full name,Group\n",
-        (List::Platforms, _) => "Student,ID,SIS Login ID\n",
-        (List::Roster, _) => "Student ID,Name,Group,Section\n",
-    };
-    Some(titles.to_owned() + &listed.map(row).collect::<String>())
 }

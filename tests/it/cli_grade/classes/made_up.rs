@@ -47,7 +47,7 @@ impl Channel {
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum List {
     None,
-    /// The registrar's, with names and IDs. It may list a student twice.
+    /// The registrar's or the teacher's, with names and IDs. It may list a student twice.
     Roster,
     /// Moodle's grading worksheet or Canvas's gradebook, with the platform's numbers and without the IDs.
     Platforms,
@@ -123,21 +123,27 @@ pub struct Class {
     pub list: List,
     pub has_own_seeds: bool,
     pub is_listed_twice: bool,
+    /// Whether students type their ID after their name, without brackets.
+    pub has_ids_in_names: bool,
     pub people: Vec<Person>,
 }
 
-struct Dice(Rand32);
+pub struct Dice(Rand32);
 
 impl Dice {
-    fn below(&mut self, count: usize) -> usize {
+    pub fn new(seed: u64) -> Self {
+        Self(Rand32::new(seed))
+    }
+
+    pub fn below(&mut self, count: usize) -> usize {
         self.0.rand_u32() as usize % count
     }
 
-    fn one_in(&mut self, count: usize) -> bool {
+    pub fn one_in(&mut self, count: usize) -> bool {
         self.below(count) == 0
     }
 
-    fn pick<T: Copy>(&mut self, all: &[T]) -> T {
+    pub fn pick<T: Copy>(&mut self, all: &[T]) -> T {
         all[self.below(all.len())]
     }
 }
@@ -145,7 +151,7 @@ impl Dice {
 impl Class {
     /// In a careful class nobody slips or copies, and everybody who hands in is listed.
     pub fn new(seed: u64, is_careful: bool) -> Self {
-        let dice = &mut Dice(Rand32::new(seed));
+        let dice = &mut Dice::new(seed);
         let channel = dice.pick(&Channel::ALL);
         let list = match dice.below(4) {
             0 => List::None,
@@ -154,7 +160,8 @@ impl Class {
         };
         let has_groups = list != List::None && matches!(channel, Channel::Files | Channel::Moodle) && dice.one_in(3);
         let (has_own_seeds, is_listed_twice) = (!dice.one_in(4), dice.one_in(4));
-        let mut class = Self { channel, list, has_own_seeds, is_listed_twice, people: Vec::new() };
+        let has_ids_in_names = is_careful && !has_own_seeds && list == List::Roster && seed.is_multiple_of(2);
+        let mut class = Self { channel, list, has_own_seeds, is_listed_twice, has_ids_in_names, people: Vec::new() };
         class.enrol(dice, has_groups, is_careful);
         // Without own seeds the site asks for no ID, but a teacher of namesakes does.
         let asks_for_ids = has_own_seeds || dice.one_in(2) || (0..class.people.len()).any(|at| class.has_namesake(at));

@@ -2,9 +2,11 @@
 //! the teacher's answers leave every mark right.
 
 mod download;
+mod lists;
 mod made_up;
 
 use download::{DOWNLOAD, KEY, LESSON, TASK_IDS};
+use lists::{Fault, Lists};
 use made_up::{Class, List, Person, TASKS};
 use netsplit::homework::check::{Checked, Checker};
 use netsplit::homework::gradebook::Gradebook;
@@ -24,7 +26,18 @@ struct Graded {
     checked: Vec<Checked>,
     /// Who handed in each of `checked`.
     senders: Vec<usize>,
+    lists: Option<Lists>,
+    /// What was read of them, unless one was refused.
     list: Option<Gradebook>,
+    refusal: Option<String>,
+}
+
+fn read(lists: &Lists) -> Result<Gradebook, String> {
+    let roster = |text: &str| Gradebook::read_roster(text.as_bytes(), Lang::En);
+    match &lists.roster {
+        Some(text) => Ok(Gradebook::read(lists.first.as_bytes(), Lang::En)?.with_roster(&roster(text)?)),
+        None => roster(&lists.first),
+    }
 }
 
 impl Graded {
@@ -39,8 +52,27 @@ impl Graded {
         let senders =
             checked.iter().map(|it| download.senders.get_mut(&pile.files[it.file]).unwrap().remove(0)).collect();
         assert!(download.senders.values().all(Vec::is_empty), "seed {seed}: every line is read");
-        let list = download::list(&class).map(|text| Gradebook::read_roster(text.as_bytes(), Lang::En).unwrap());
-        Self { seed, class, pile, checked, senders, list }
+        let lists = lists::lists(&class, seed, is_careful);
+        let read = lists.as_ref().map(read).transpose();
+        Self { seed, class, pile, checked, senders, lists, refusal: read.clone().err(), list: read.ok().flatten() }
+    }
+
+    /// Checks that a list with a fault gives no marks and says why, and that no other is refused. Returns the fault.
+    fn assert_fault_is_named(&self) -> Option<Fault> {
+        let fault = self.lists.as_ref()?.fault;
+        if let Some(Fault::TwoHalves(line) | Fault::OpenQuote(line)) = fault {
+            let names_line = self.refusal.as_ref().is_some_and(|why| why.contains(&format!("line {line} ")));
+            assert!(names_line, "{fault:?} gives {:?}, {}", self.refusal, self.describe());
+        } else {
+            assert_eq!(self.refusal, None, "{}", self.describe());
+        }
+        if fault == Some(Fault::Shifted) {
+            let marks = self.marks(&[]);
+            let doubts = marks.doubts(&self.pile);
+            let is_asked = doubts.iter().any(|doubt| doubt.words.contains("the roster"));
+            assert!(is_asked && !marks.are_usable(&doubts), "{doubts:?}, {}", self.describe());
+        }
+        fault
     }
 
     fn marks(&self, answers: &[String]) -> Marks {
@@ -48,7 +80,7 @@ impl Graded {
         let course = Syllabus::read(&format!("{own}l={LESSON}:{}&v=1", TASK_IDS.join(","))).unwrap();
         let mut rules = course.rules(lessons::find, &self.checked);
         rules.same_students = answers.to_vec();
-        Marks::of(&self.pile.students, &self.checked, &rules, self.list.as_ref(), Lang::En)
+        Marks::of(&self.pile, &self.checked, &rules, self.list.as_ref(), Lang::En)
     }
 
     /// The class and its files, for a test that fails.
@@ -56,7 +88,9 @@ impl Graded {
         let Class { channel, list, has_own_seeds, people, .. } = &self.class;
         let person = |it: &Person| format!("{} {} {:?} {:?}: {:?}", it.id, it.name(), it.group, it.points, it.lines);
         let people = Vec::from_iter(people.iter().map(person)).join("\n");
-        format!("seed {}: {channel:?}, {list:?}, own seeds: {has_own_seeds}\n{people}", self.seed)
+        let lists = self.lists.as_ref().map(|it| format!("{}\n{}", it.first, it.roster.as_deref().unwrap_or_default()));
+        let lists = lists.unwrap_or_default();
+        format!("seed {}: {channel:?}, {list:?}, own seeds: {has_own_seeds}\n{people}\n{lists}", self.seed)
     }
 
     /// The ID by which the list knows a person.
@@ -67,11 +101,12 @@ impl Graded {
     /// The people whose mark this is. Without a list, those are the authors of the hand-ins in it.
     fn people_of(&self, mark: &Mark) -> Vec<&Person> {
         let people = &self.class.people;
-        if self.list.is_none() {
+        let Some(lists) = &self.lists else {
             return mark.hand_ins.iter().flatten().map(|at| &people[people[self.senders[*at]].author]).collect();
-        }
-        let is_listed = !mark.records.is_empty();
-        people.iter().filter(|it| is_listed && it.is_listed && self.listed_id(it) == mark.id).collect()
+        };
+        let own = kit::distinct(mark.records.iter().map(|record| lists.people[*record]));
+        assert!(own.len() < 2 && !own.contains(&None), "{mark:?} is not one student's, {}", self.describe());
+        own.into_iter().flatten().map(|at| &people[at]).collect()
     }
 
     /// Checks each mark that is not withheld, and that nobody who has earned a point lacks a mark in silence.
@@ -132,6 +167,9 @@ fn every_mark_is_right_or_withheld_and_right_once_the_teacher_has_answered() {
     let (classes, mut asked) = (testkit::seeds::runs(CLASSES), 0);
     for seed in 0..classes {
         let (graded, mut answers) = (Graded::new(seed, false), Vec::new());
+        if graded.assert_fault_is_named().is_some() {
+            continue;
+        }
         for round in 0.. {
             let marks = graded.marks(&answers);
             graded.assert_right_or_withheld(&marks);
@@ -151,6 +189,7 @@ fn every_mark_is_right_or_withheld_and_right_once_the_teacher_has_answered() {
 fn a_class_of_careful_students_needs_no_question() {
     for seed in 0..testkit::seeds::runs(CLASSES) {
         let graded = Graded::new(seed, true);
+        assert_eq!(graded.assert_fault_is_named(), None);
         let marks = graded.marks(&[]);
         assert_eq!(marks.doubts(&graded.pile), [], "{}", graded.describe());
         assert_eq!(marks.open, [], "{}", graded.describe());
