@@ -410,6 +410,9 @@ pub(super) struct GradeArgs {
     /// Give no points for such runs.
     #[arg(long, conflicts_with = "count_shared_runs")]
     pub ignore_shared_runs: bool,
+    /// Give marks although something that could raise them cannot be read, such as a PDF or a damaged link.
+    #[arg(long)]
+    pub ignore_unread: bool,
     /// Answer a question about a submission, as its message gives the option. `A=B` counts the submission A for the student
     /// B, `A=B:copied` gives it to B without points, and `A=none` says that it is not from this class. An ID by itself counts
     /// all who give it as one student. It may be given several times.

@@ -14,7 +14,7 @@ use crate::homework::check::{Checked, Checker};
 use crate::homework::code::{self, Code};
 use crate::homework::gradebook::Scale;
 use crate::homework::intake::{
-    ARCHIVE_BYTES_MAX, Columns, Doubt, FILE_BYTES_MAX, Intake, Pile, TaskName, is_systems_own,
+    ARCHIVE_BYTES_MAX, Columns, Doubt, FILE_BYTES_MAX, Intake, Pile, Remedy, TaskName, is_systems_own,
 };
 use crate::homework::marks::{Copied, Finding, Marks};
 use crate::homework::quiz::AnswerSheet;
@@ -47,13 +47,15 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
         let conditions = code::conditions(&args.seeds.range(), lang());
         warn(&say!("programs were checked with {conditions}", "检查程序时使用：{conditions}"));
     }
+    let (column_to_fill, wants_marks) = (class_list.as_ref().zip(column), args.marks || column.is_some());
     let mut rules = syllabus.rules(lessons::find, &checked);
     rules.needs_course &= args.marks && !args.ignore_seeds;
     rules.counts_sites = args.count_site_runs;
     rules.counts_shared = (args.count_shared_runs || args.ignore_shared_runs).then_some(args.count_shared_runs);
+    // A row for each submission gives no total, and says itself what is wrong with a link.
+    rules.ignores_unread = args.ignore_unread || !wants_marks;
     rules.same_students.clone_from(&args.same_student);
     let marks = Marks::of(&pile, &checked, &rules, class_list.as_ref(), lang());
-    let (column_to_fill, wants_marks) = (class_list.as_ref().zip(column), args.marks || column.is_some());
     let scale = column_to_fill
         .map_or(Ok(Scale::new(args.max)), |(class_list, column)| class_list.scale(column, args.max, &marks, lang()));
     let mut doubts = marks.doubts(&pile);
@@ -63,7 +65,8 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
     if let Some(scale) = scale.ok().filter(|_| !wants_marks || is_all_replayed && marks.are_usable(&doubts)) {
         let unfilled = class_list.iter().flat_map(|_| marks.unfilled(lang()));
         let cells = column_to_fill.map(|(class_list, column)| class_list.cautions(column, &marks, &scale, lang()));
-        let cautions = [marks.cautions(lang()), cells.unwrap_or_default()].concat();
+        let unread = wants_marks.then(|| marks.unread_cautions(lang()));
+        let cautions = [marks.cautions(lang()), unread.unwrap_or_default(), cells.unwrap_or_default()].concat();
         let warnings = marks.copies(lang()).into_iter().chain(cautions);
         warnings.chain(unfilled).for_each(|words| warn(&words));
         // Only now, since the file may be one that was just read.
@@ -110,7 +113,14 @@ fn print_questions(marks: &Marks, doubts: &[Doubt]) {
             "回答完这些之后，还有 {more} 个问题。"
         ));
     }
-    doubts.iter().take(DOUBTS_SHOWN).for_each(|doubt| warn(&marks::doubt_words(doubt)));
+    let (unread, others): (Vec<&Doubt>, Vec<&Doubt>) = doubts.iter().partition(|doubt| doubt.remedy == Remedy::Unread);
+    others.iter().take(DOUBTS_SHOWN).chain(&unread).for_each(|doubt| warn(&marks::doubt_words(doubt)));
+    if !unread.is_empty() {
+        warn(&say!(
+            "What could not be read may raise these students' marks, so they are withheld. Add it in a form that is read. To give the marks without it, add --ignore-unread",
+            "无法读取的内容可能提高这些学生的成绩，因此暂不给出。请补上可以读取的版本。如果不计这些内容就给出成绩，请加上 --ignore-unread"
+        ));
+    }
 }
 
 /// Prints the marks, or a row for each hand-in.
@@ -194,7 +204,11 @@ fn read(args: &GradeArgs, assignments: &[String]) -> Result<(Pile, bool), Failur
     let mut columns = Columns::default();
     (columns.names, columns.id) = (args.name_column.clone(), args.id_column.clone());
     let mut intake = Intake::new(&tasks, lang()).with_assignments(assignments).with_columns(columns);
-    let read = files.iter().map(|path| intake.add(&file_words(path), &bytes(path)?));
+    let read = files.iter().map(|path| {
+        let name = file_words(path);
+        let bytes = bytes(path).inspect_err(|_| intake.add_refused(&name))?;
+        intake.add(&name, &bytes)
+    });
     let mut refused: Vec<String> = read.filter_map(Result::err).collect();
     // If every file was refused, the last refusal becomes the command's error.
     let last = if refused.len() == files.len() { refused.pop() } else { None };
@@ -205,7 +219,7 @@ fn read(args: &GradeArgs, assignments: &[String]) -> Result<(Pile, bool), Failur
     let pile = intake.finish();
     pile.notes.iter().for_each(|note| warn(&note.words));
     let is_all_read = refused.is_empty() && pile.notes.iter().all(|note| !note.is_loss);
-    Ok((pile, is_all_read))
+    Ok((pile, is_all_read || args.ignore_unread))
 }
 
 fn task_names() -> Vec<TaskName> {

@@ -215,6 +215,7 @@ const ARGUMENTS: &[(&str, &str, &str)] = &[
     ("grade", "ignore_seeds", "即使运行用的是学生各自的种子，也不要求 `--course`，直接输出成绩。这时抄来的运行也会得分。"),
     ("grade", "count_shared_runs", "分不清是学生的还是题目自带的运行，一律计分。"),
     ("grade", "ignore_shared_runs", "这类运行一律不计分。"),
+    ("grade", "ignore_unread", "即使有可能提高成绩的内容无法读取（例如 PDF 或损坏的链接），也照常给出成绩。"),
     ("grade", "same_student", "按提示给出的写法，回答关于某份作业的问题。`A=B` 把作业 A 计入学生 B 名下，`A=B:copied` 把它记在 B 名下但不计分，`A=none` 表示它不是本班的作业。只写一个学号时，填写这个学号的人都算作同一名学生。可以多次给出。"),
     ("grade", "output", "把结果写入这个文件，而不是标准输出。如果没有结果，文件保持原样。"),
     ("grade", "seeds", "检查程序所用的种子：含 A，不含 B；不写则为 0..500。"),

@@ -160,21 +160,23 @@ fn a_quiz_is_read_in_every_format() {
     for file in
         ["quiz-responses.csv", "quiz-responses.xlsx", "quiz-responses.ods", "quiz-responses.json", "made/quiz-de.csv"]
     {
-        moodle(&format!("{file} --marks"))
+        moodle(&format!("{file} --marks --ignore-unread"))
             .totals(
                 "Ada Example 2; Sam Sample (sam.sample2@example.com) 2; Sam Sample (sam.sample@example.com) 1; 伟 张 0",
             )
             .assert_stderr("伟 张 (zhang.wei@example.com): the attachment netsplit-homework.json")
             .assert_stderr("election.py");
     }
-    moodle("quiz-responses.csv --into gradebook.csv --column 11 --max 10").column(11, "5.00|2.50|5.00|-");
+    let line = "quiz-responses.csv --into gradebook.csv --column 11 --max 10";
+    moodle(line).assert_stderr("Some students have no marks yet. Points to settle: 2.");
+    moodle(&format!("{line} --ignore-unread")).column(11, "5.00|2.50|5.00|-");
 }
 
 #[test]
 fn what_moodle_did_to_a_link_is_undone() {
     let course = "l=raft:two-terms,no-leader&v=1";
     assert_eq!(
-        graded("moodle", course, "quiz-smiley.csv --marks").rows[4][..3],
+        graded("moodle", course, "quiz-smiley.csv --marks --ignore-unread").rows[4][..3],
         ["伟 张", "zhang.wei@example.com", "1"]
     );
     moodle("hw1-worksheet.csv --marks").totals("Ada Example 2; Sam Sample 1");

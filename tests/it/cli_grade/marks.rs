@@ -72,13 +72,14 @@ fn a_task_earns_one_point_and_the_sites_run_none_unless_the_teacher_says_so() {
         line("Ed", &one[..40]),
     ];
     let head = "name,id,raft/two-terms,raft/two-leaders,total,notes\n";
-    let (found, stderr) = marks(&["--course", COURSE, "--marks"], list.concat().as_bytes());
+    let (found, stderr) = marks(&["--course", COURSE, "--marks", "--ignore-unread"], list.concat().as_bytes());
     let expect = "'=Bo,,0,,0,raft/two-terms: the site's own run\nCy,,1,,1,raft/two-terms: same run as 张三\nDi,,1,,1,\n\
         Ed,,0,,0,raft/two-terms: the link is damaged: characters are missing or changed; copy the whole link again\n\
         张三,,1,,1,raft/two-terms: same run as Cy\n";
     assert_eq!(found, format!("{head}{expect}"));
     assert!(stderr.contains("the site's own: 2.") && stderr.contains("handed in: 3."), "{stderr}");
-    let (found, _) = marks(&["--course", COURSE, "--marks", "--count-site-runs"], list[2].as_bytes());
+    let (found, _) =
+        marks(&["--course", COURSE, "--marks", "--ignore-unread", "--count-site-runs"], list[2].as_bytes());
     assert_eq!(found, format!("{head}'=Bo,,1,,1,raft/two-terms: the site's own run\n"));
 }
 

@@ -14,6 +14,7 @@ mod question;
 mod quirks;
 mod quizzes;
 mod rosters;
+mod unread;
 mod whose;
 
 use crate::common::cli::{assert_refused, program, run_with_stdin, text};

@@ -119,10 +119,11 @@ fn an_example_that_few_have_replaced_is_unclear() {
     marks(zip_of(&files), &["--ignore-shared-runs"]).totals("Ada 1; Bo 0; Cy 0; Di 0; Ed 0");
 }
 
+const FIRST: &str = "https://example.org/#/lesson/design?run=2.JXPnkyXJsQkAIAxE0VzQaGnhAA6niI2Nc7iDo0qSg1ccX_o4a-7K5GNjLwCJMpUIhkeY9q6oDw";
+const SECOND: &str = "https://example.org/#/lesson/design?run=2.gbhjqC3JwQ0AEBBE0Z0Ny9FBAYoj4uKiDj0oVayd5B0mX2pbo8_M9MdKnwMCRUoebBWqnC3PBQ";
+
 /// Grades a table in which `#1` and `#2` stand for two designs that win level 1.
 fn designs(table: &str) -> Printed {
-    const FIRST: &str = "https://example.org/#/lesson/design?run=2.JXPnkyXJsQkAIAxE0VzQaGnhAA6niI2Nc7iDo0qSg1ccX_o4a-7K5GNjLwCJMpUIhkeY9q6oDw";
-    const SECOND: &str = "https://example.org/#/lesson/design?run=2.gbhjqC3JwQ0AEBBE0Z0Ny9FBAYoj4uKiDj0oVayd5B0mX2pbo8_M9MdKnwMCRUoebBWqnC3PBQ";
     let table = table.replace("#1", FIRST).replace("#2", SECOND);
     Printed::grade(&["-", "--course", "l=design:level-1&v=1", "--marks"], table.as_bytes())
 }
@@ -134,6 +135,16 @@ fn a_second_design_does_not_make_the_first_the_questions() {
         designs(&format!("Name,Cheapest winning design,Another\nAda,#1,{a}\nBo,#1,{b}\nCy,#1,{c}\nDi,#1,"))
             .totals("Ada 1; Bo 1; Cy 1; Di 1");
     }
+}
+
+#[test]
+fn a_design_that_everybody_has_after_the_same_sentence_is_asked_about() {
+    let class = |cell: &str| String::from_iter(["Ada", "Bo", "Cy"].map(|name| format!("{name},s1{name},{cell}\n")));
+    let table = |cell| designs(&format!("Name,Student ID,Design\n{}", class(cell)));
+    table("Win level 1. A link looks like this: #1 I could not do it").assert_stops(UNCLEAR);
+    table("#1").totals("Ada 1; Bo 1; Cy 1");
+    let files = download("Win level 1. A link looks like this: #\nI could not do it", &[FIRST; 4], text);
+    Printed::grade(&["-", "--course", "l=design:level-1&v=1", "--marks"], &files).assert_stops(UNCLEAR);
 }
 
 #[test]

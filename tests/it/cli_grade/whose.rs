@@ -213,7 +213,7 @@ fn one_students_file_is_named_and_costs_the_class_nothing() {
         zip.write_all(&bytes).unwrap();
     }
     marks(zip.finish().unwrap().into_inner(), &[])
-        .totals_with_loss("ada 1; bo 0; cy 0; di 0")
+        .totals_with_loss("ada 1; bo ; cy ; di ")
         .assert_stderr("debug.log: skipped: it has more than 100000 rows")
         .assert_stderr("demo.bin: skipped: it unpacks to more than 64 MiB")
         .assert_stderr("work.tgz: skipped: it is packed with gzip")

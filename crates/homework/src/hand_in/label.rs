@@ -34,13 +34,14 @@ pub struct Label {
     /// Whether the link ends a `name,task,link` line, as the button *Hand in* writes it. `words` then ends with that
     /// name.
     pub is_signed: bool,
+    /// Whether it stands in a table's column, and its cell has no sentence before it.
     pub is_in_column: bool,
 }
 
 impl Label {
     /// This label, for a link in a table's column with the given title.
     pub(crate) fn in_column(self, title: &str) -> Self {
-        Self { words: join_with_space(&phrase(title), &self.words), is_in_column: true, ..self }
+        Self { words: join_with_space(&phrase(title), &self.words), is_in_column: self.is_plain(), ..self }
     }
 
     /// Whether the words call the link a model answer.

@@ -63,8 +63,25 @@ pub(crate) struct Source {
     pub is_of_package: bool,
     /// The score in its row, in hundredths of a per cent.
     pub score: Option<u32>,
-    /// If this source has nothing that can be graded, the message that says why.
-    pub lack: Option<String>,
+    /// Set if this source has nothing that can be graded.
+    pub lack: Option<Lack>,
+}
+
+/// Something that was handed in, and not graded.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Lack {
+    /// What it is, and why.
+    pub words: String,
+    pub may_solve: MaySolve,
+}
+
+/// The tasks whose points something unread may deserve.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum MaySolve {
+    Nothing,
+    Task(String),
+    Programs,
+    Any,
 }
 
 /// Something that must be settled before all students have marks.
@@ -115,6 +132,8 @@ pub enum Remedy {
     OtherFile,
     /// The teacher's decision on whether a run that many handed in is their work, or came with the question.
     SharedRuns,
+    /// The work in a form that can be read, or the teacher's decision to grade without it.
+    Unread,
 }
 
 /// The columns of a table that name its students, each by its title or its number from one.
@@ -166,6 +185,8 @@ pub struct Pile {
     pub notes: Vec<Note>,
     /// What a roster has to settle: see [`crate::marks::Marks::doubts`].
     pub(crate) doubts: Vec<Doubt>,
+    /// The files that may hold ungraded work, and whose student no platform or mail names.
+    pub(crate) unread: Vec<Source>,
     /// How many files were read, and how many of those were skipped.
     pub(crate) counts: (usize, usize),
 }
@@ -203,7 +224,7 @@ impl RawHandIn {
         }
     }
 
-    pub fn lacking(who: Who, lack: String) -> Self {
+    pub fn lacking(who: Who, lack: Lack) -> Self {
         let source = Source { lack: Some(lack), ..Source::default() };
         Self { who: Some(who), source, ..Self::new(String::new(), None, "") }
     }

@@ -6,7 +6,7 @@
 
 use super::students::{self, Sorting};
 use crate::hand_in::who::{Basis, Who};
-use crate::hand_in::{Columns, Doubt, Note, Pile, RawHandIn, Remedy};
+use crate::hand_in::{Columns, Doubt, Lack, MaySolve, Note, Pile, RawHandIn, Remedy, Source};
 use crate::intake::{Intake, SkipKind, Skipped, Unread, paths};
 use engine::i18n::say;
 use std::collections::BTreeSet;
@@ -15,6 +15,13 @@ use std::collections::BTreeSet;
 const LINKS_NAMED: usize = 10;
 /// The most text files without a link that are reported by name. A platform may put one into every folder.
 const SIDE_FILES_NAMED: usize = 5;
+
+/// What was not graded in a file.
+struct Ungraded {
+    path: String,
+    who: Option<Who>,
+    lack: Lack,
+}
 
 impl Intake<'_> {
     /// Assigns all hand-ins to students, and returns them with the messages about what was not read.
@@ -42,9 +49,17 @@ impl Intake<'_> {
         }
         let all_files = self.files.len() + self.skipped.len();
         let counts = (all_files, self.skipped.len());
-        self.note_skipped(skipped_students);
-        self.note_unread(unread_students);
+        let mut lacks = self.note_skipped(skipped_students);
+        lacks.extend(self.note_unread(unread_students));
         let mut pile = Pile { files: self.files, notes: self.notes, doubts: self.doubts, counts, ..Pile::default() };
+        // A student without other work gets a placeholder too, and so still appears in the marks.
+        for Ungraded { path, who, lack } in lacks {
+            match who {
+                Some(who) => self.raw_hand_ins.push(RawHandIn::lacking(who, lack)),
+                None if lack.may_solve == MaySolve::Nothing => {}
+                None => pile.unread.push(Source { path, lack: Some(lack), ..Source::default() }),
+            }
+        }
         if let Some(titles) = self.unmatched_titles.filter(|_| self.columns != Columns::default()) {
             let words = say!(self.lang, "no table has the columns that were chosen", "没有哪个表格含有所选的列");
             self.raw_hand_ins.iter_mut().for_each(|raw| raw.source.doubt = Some(pile.doubts.len()));
@@ -56,11 +71,13 @@ impl Intake<'_> {
 
     /// Reports the links that led to no hand-in, unless their student handed them in with another file. `path_students`
     /// has the student, if any, whom each file's path names.
-    fn note_unread(&mut self, path_students: Vec<Option<Who>>) {
+    fn note_unread(&mut self, path_students: Vec<Option<Who>>) -> Vec<Ungraded> {
+        let mut lacks = Vec::new();
         let raw_hand_ins = self.raw_hand_ins.iter().filter(|_| !self.unread.is_empty());
         let own: BTreeSet<_> = raw_hand_ins.filter_map(|it| Some((identity(it.who.as_ref()?), &it.link))).collect();
         for (Unread { path, who, links }, from_path) in self.unread.iter().zip(path_students) {
-            let student = more_reliable(from_path, who.clone()).as_ref().map(identity);
+            let who = more_reliable(from_path, who.clone());
+            let student = who.as_ref().map(identity);
             let is_lost = |link: &&String| student.clone().is_none_or(|it| !own.contains(&(it, *link)));
             let lost: Vec<&str> = links.iter().filter(is_lost).map(String::as_str).collect();
             if lost.is_empty() {
@@ -74,11 +91,15 @@ impl Intake<'_> {
                 "{path}：其中有 {count} 个链接没有评分。请把它们连同学生姓名抄进一份列表，再一并评分：{first}{more}"
             );
             self.notes.push(Note { words: words.replace(char::is_control, ""), is_loss: true });
+            let file = paths::parts(path).next_back().unwrap_or_default();
+            let words = say!(self.lang, "{file}: a link in it was not graded", "{file}：其中有链接没有评分");
+            lacks.push(Ungraded { path: path.clone(), who, lack: Lack { words, may_solve: MaySolve::Any } });
         }
+        lacks
     }
 
-    /// Reports the skipped files. A student without other work gets a placeholder, and so still appears in the marks.
-    fn note_skipped(&mut self, path_students: Vec<Option<Who>>) {
+    /// Reports the skipped files.
+    fn note_skipped(&mut self, path_students: Vec<Option<Who>>) -> Vec<Ungraded> {
         let students_with_work =
             self.raw_hand_ins.iter().filter(|raw| raw.is_work()).filter_map(|raw| raw.who.as_ref());
         let students_with_work: BTreeSet<(String, Vec<String>)> = students_with_work.map(identity).collect();
@@ -87,13 +108,13 @@ impl Intake<'_> {
             .flatten()
             .chain(self.raw_hand_ins.iter().flat_map(|it| &it.who))
             .any(|who| who.basis == Basis::Brightspace);
-        let mut side_files = Vec::new();
+        let (mut side_files, mut lacks) = (Vec::new(), Vec::new());
         for (skipped, from_path) in std::mem::take(&mut self.skipped).into_iter().zip(path_students) {
             let (Skipped { path, why, kind, .. }, who) = (&skipped, more_reliable(from_path, skipped.who.clone()));
             let has_other_work = who.as_ref().is_some_and(|who| students_with_work.contains(&identity(who)));
             let is_receipt = skipped.who.as_ref().is_some_and(|who| who.basis == Basis::Blackboard);
             let file = paths::parts(path).next_back().unwrap_or_default();
-            let may_hold_work = matches!(kind, SkipKind::Unread | SkipKind::Lost);
+            let may_hold_work = *kind >= SkipKind::Unread;
             // Files that the platform itself added are not worth a note.
             let is_mere_receipt = is_receipt && has_other_work && !may_hold_work;
             let is_brightspace_index = is_brightspace && file == "index.html" && who.is_none();
@@ -103,11 +124,16 @@ impl Intake<'_> {
             let words = say!(self.lang, "{path}: {why}", "{path}：{why}").replace(char::is_control, "");
             match kind {
                 SkipKind::NoLink => side_files.push(words),
-                _ => self.notes.push(Note { words, is_loss: !has_other_work || *kind == SkipKind::Lost }),
+                SkipKind::Refused => {}
+                _ => self.notes.push(Note { words, is_loss: !has_other_work || *kind >= SkipKind::Lost }),
             }
-            let lack = say!(self.lang, "{file}: {why}", "{file}：{why}");
-            self.raw_hand_ins
-                .extend(who.filter(|_| !has_other_work || may_hold_work).map(|who| RawHandIn::lacking(who, lack)));
+            let may_solve = match kind {
+                SkipKind::NoLink | SkipKind::Empty => MaySolve::Nothing,
+                SkipKind::Program => MaySolve::Programs,
+                SkipKind::Unread | SkipKind::Lost | SkipKind::Refused => MaySolve::Any,
+            };
+            let lack = Lack { words: say!(self.lang, "{file}: {why}", "{file}：{why}"), may_solve };
+            lacks.extend((!has_other_work || may_hold_work).then(|| Ungraded { path: path.clone(), who, lack }));
         }
         if side_files.len() > SIDE_FILES_NAMED {
             let more = side_files.split_off(SIDE_FILES_NAMED).len();
@@ -116,6 +142,7 @@ impl Intake<'_> {
         // If no work was found at all, the texts without a link were probably meant as work.
         let is_loss = !self.raw_hand_ins.iter().any(RawHandIn::is_work);
         self.notes.extend(side_files.into_iter().map(|words| Note { words, is_loss }));
+        lacks
     }
 }
 

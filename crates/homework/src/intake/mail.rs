@@ -6,7 +6,10 @@
 use super::links::links;
 use super::markup::{is_markup, shown};
 use crate::hand_in::who::{Basis, Who};
-use mailparse::{MailHeaderMap, ParsedMail, SingleInfo, addrparse, parse_mail};
+use crate::text::decode;
+use encoding_rs::Encoding;
+use mailparse::body::Body;
+use mailparse::{DispositionType, MailHeaderMap, ParsedMail, SingleInfo, addrparse, parse_mail};
 
 /// Fields that programs write into a mail's header, and that a quotation of one leaves out.
 const TRANSPORT_FIELDS: [&str; 4] = ["MIME-Version:", "Content-Type:", "Received:", "Return-Path:"];
@@ -16,6 +19,8 @@ const FORWARD_BANNERS: [&str; 3] = ["forwarded message", "weitergeleitete nachri
 const FROM_FIELDS: [&str; 4] = ["From", "Von", "De", "发件人"];
 /// How many lines of a header are searched for a field.
 const HEADER_LINES_MAX: usize = 1_000;
+/// A larger picture among a mail's text is more likely a screenshot than a logo.
+const LOGO_BYTES_MAX: usize = 64 << 10;
 
 /// A part of a mail.
 pub enum Part {
@@ -24,6 +29,10 @@ pub enum Part {
     Quoted(Who, String),
     /// An attachment, with its name.
     File(String, Vec<u8>),
+    /// The name of a part that cannot be decoded.
+    Damaged(String),
+    /// The name of a logo or a digital signature.
+    Signature(String),
 }
 
 /// The sender and the parts; `None` if these bytes are no mail.
@@ -33,7 +42,7 @@ pub fn read(bytes: &[u8]) -> Option<(Option<Who>, Vec<Part>)> {
     let mail = parse_mail(bytes).ok()?;
     let from = mail.headers.get_first_value("From")?;
     let mut parts = Vec::new();
-    collect(&mail, &mut parts);
+    collect(&mail, false, &mut parts);
     let sender = author_behind_list(&mail, &from).map_or_else(|| author(&from), who);
     let is_forward = split_quoted(&mail, sender.as_ref(), &mut parts);
     // The files of one forwarded mail are its author's, unless the sender hands in something too.
@@ -184,21 +193,55 @@ fn split_quoted(mail: &ParsedMail<'_>, sender: Option<&Who>, parts: &mut Vec<Par
     is_forward
 }
 
-/// A text that names no character set is UTF-8 if it can be.
-fn text_of(mail: &ParsedMail<'_>) -> Option<String> {
-    let unnamed = mail.get_body_raw().ok().filter(|_| !mail.ctype.params.contains_key("charset"));
-    unnamed.and_then(|bytes| String::from_utf8(bytes).ok()).or_else(|| mail.get_body().ok())
+/// A part's content, as bytes. `None` if its encoding is unknown, or its content is not in that encoding.
+fn decoded(mail: &ParsedMail<'_>) -> Option<Vec<u8>> {
+    // `mailparse` takes the field for "7bit" if it has as much as a space beside the name.
+    let field = mail.headers.get_first_value("Content-Transfer-Encoding").unwrap_or_default().to_lowercase();
+    let mut words = field.split([' ', '\t', ';', '"', '(', ')']).filter(|word| !word.is_empty()).peekable();
+    let is_known =
+        |word: &&str| ["base64", "quoted-printable", "7bit", "8bit", "binary", "7-bit", "8-bit"].contains(word);
+    let encoding = if words.peek().is_some() { words.find(is_known)? } else { "7bit" };
+    let raw = match mail.get_body_encoded() {
+        Body::Base64(body) | Body::QuotedPrintable(body) => body.get_raw(),
+        Body::SevenBit(body) | Body::EightBit(body) => body.get_raw(),
+        Body::Binary(body) => body.get_raw(),
+    };
+    match Body::new(raw, &mail.ctype, &Some(encoding.to_owned())) {
+        Body::Base64(body) | Body::QuotedPrintable(body) => body.get_decoded().ok(),
+        _ => Some(raw.to_vec()),
+    }
 }
 
-fn collect(mail: &ParsedMail<'_>, parts: &mut Vec<Part>) {
-    let name = mail.get_content_disposition().params.remove("filename");
-    let name = name.or_else(|| mail.ctype.params.get("name").cloned());
-    let kind = &*mail.ctype.mimetype;
-    match name {
-        // The last alternative is the richest, usually HTML, which keeps the targets of hyperlinks.
-        _ if kind == "multipart/alternative" => mail.subparts.iter().rev().take(1).for_each(|it| collect(it, parts)),
-        _ if kind.starts_with("multipart/") => mail.subparts.iter().for_each(|it| collect(it, parts)),
-        None if kind.starts_with("text/") => parts.extend(text_of(mail).map(Part::Text)),
-        _ => parts.extend(mail.get_body_raw().map(|bytes| Part::File(name.unwrap_or_default(), bytes))),
+fn text_of(mail: &ParsedMail<'_>, bytes: &[u8]) -> String {
+    let named = mail.ctype.params.get("charset").and_then(|name| Encoding::for_label(name.as_bytes()));
+    named.map_or_else(|| decode(bytes).text, |encoding| encoding.decode(bytes).0).into_owned()
+}
+
+/// `is_in_layout` says that the part belongs to the HTML beside it.
+fn collect(mail: &ParsedMail<'_>, is_in_layout: bool, parts: &mut Vec<Part>) {
+    let (kind, mut disposition) = (&*mail.ctype.mimetype, mail.get_content_disposition());
+    for (at, part) in mail.subparts.iter().enumerate() {
+        let first = parts.len();
+        collect(part, kind == "multipart/related", parts);
+        // The last alternative is the richest text, usually HTML, which keeps the targets of hyperlinks.
+        if kind == "multipart/alternative" && at + 1 < mail.subparts.len() {
+            parts.extract_if(first.., |part| matches!(part, Part::Text(_))).for_each(drop);
+        }
     }
+    if !mail.subparts.is_empty() {
+        return;
+    }
+    let name = disposition.params.remove("filename").or_else(|| mail.ctype.params.get("name").cloned());
+    let is_text = name.is_none() && kind.starts_with("text/");
+    let is_inline_picture =
+        kind.starts_with("image/") && (is_in_layout || disposition.disposition == DispositionType::Inline);
+    let name = name.unwrap_or_else(|| kind.replace('/', "."));
+    parts.push(match decoded(mail).filter(|_| !kind.starts_with("multipart/")) {
+        None => Part::Damaged(name),
+        Some(bytes) if is_text => Part::Text(text_of(mail, &bytes)),
+        Some(bytes) if is_inline_picture && bytes.len() <= LOGO_BYTES_MAX || kind.ends_with("-signature") => {
+            Part::Signature(name)
+        }
+        Some(bytes) => Part::File(name, bytes),
+    });
 }

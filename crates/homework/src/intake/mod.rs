@@ -70,7 +70,7 @@ pub(crate) struct Unread {
     pub links: BTreeSet<String>,
 }
 
-/// How likely it is that skipping a file lost a student's work, from least to most.
+/// Why a file was skipped. From `Unread` on, that may have lost a student's work.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum SkipKind {
     /// It is a text that was read whole, and has no link.
@@ -81,6 +81,10 @@ pub(crate) enum SkipKind {
     Unread,
     /// It was meant as work.
     Lost,
+    /// It is a program that could not be graded.
+    Program,
+    /// It is past a limit, which the caller has reported.
+    Refused,
 }
 
 /// Reads files one by one.
@@ -145,7 +149,13 @@ impl<'a> Intake<'a> {
     pub fn add(&mut self, path: &str, bytes: &[u8]) -> Result<(), String> {
         (self.budget, self.before) = (UnpackBudget::FULL, self.raw_hand_ins.len());
         let read = self.all_or_nothing(Location { path, depth: 0, who: None }, bytes);
-        read.map_err(|why| say!(self.lang, "{path}: {why}", "{path}：{why}"))
+        read.inspect_err(|_| self.add_refused(path)).map_err(|why| say!(self.lang, "{path}: {why}", "{path}：{why}"))
+    }
+
+    /// Takes note of a file that the caller could not read and has reported, since it may hold a student's work.
+    pub fn add_refused(&mut self, path: &str) {
+        let why = say!(self.lang, "it could not be read", "无法读取");
+        self.skipped.push(Skipped { path: path.to_owned(), who: None, why, kind: SkipKind::Refused });
     }
 }
 
@@ -153,5 +163,5 @@ impl<'a> Intake<'a> {
 pub fn is_systems_own(name: &str) -> bool {
     // A student with a single name may have "." for the first.
     let is_hidden = name.starts_with('.') && !matches!(name, "." | "..") && !name.starts_with(". ");
-    is_hidden || name.starts_with("~$") || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name)
+    is_hidden || name.starts_with("~$") || ["__MACOSX", "__pycache__", "Thumbs.db", "desktop.ini"].contains(&name)
 }

@@ -1,6 +1,7 @@
 //! Files of Python: which assignment each is for.
 
 use crate::text::decode;
+use engine::i18n::{Lang, say};
 use workshop::{ID, LISTED, SourceError, clean_source};
 
 /// The name of a file without its folders and without `.py`; `None` if it has another ending.
@@ -39,6 +40,20 @@ pub(crate) fn has_head(text: &str) -> bool {
     let line = text.trim_start().split(['\n', '\r']).next();
     let id = line.and_then(|line| line.trim_end().strip_prefix("# netsplit: "));
     LISTED.iter().any(|listed| Some(listed.id) == id)
+}
+
+/// Whether a text has a program among its lines. That is not graded: nothing shows where it ends, and pasting often
+/// changes its indentation.
+pub(crate) fn is_pasted_in(text: &str) -> bool {
+    ["# netsplit:", "from netsplit import", "def on_"].iter().any(|line| text.contains(line))
+}
+
+pub(crate) fn pasted_words(lang: Lang) -> String {
+    say!(
+        lang,
+        "a Python program that is pasted into a text is not graded; save it as a .py file of this student, and grade that too",
+        "粘贴在文字中的 Python 程序不会评分；请把它另存为该生的 .py 文件，再一并评分"
+    )
 }
 
 /// What follows `# netsplit:` in the first line, which the page writes when it saves a program.

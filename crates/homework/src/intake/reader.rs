@@ -114,7 +114,7 @@ impl Intake<'_> {
                 "it has a NUL byte, so it is not read as text; if it is a text, remove such bytes and save it as UTF-8",
                 "其中含有 NUL 字节，因此没有按文本读取；如果它是文本，请删除这些字节，并以 UTF-8 编码保存"
             );
-            return self.skip(location, &why, SkipKind::Empty);
+            return self.skip(location, &why, SkipKind::Unread);
         };
         let text = &decoded.text;
         // Students rename a program if their platform refuses `.py`, so check its first line too.
@@ -126,8 +126,8 @@ impl Intake<'_> {
         }
         let skipped = self.skipped.len();
         self.text(location, text)?;
-        // A picture may show a link, and a program may lack its first line.
-        let may_be_work = ["<img", "def on_", "run="].iter().any(|it| text.contains(it));
+        // A picture may show a link.
+        let may_be_work = ["<img", "run="].iter().any(|it| text.contains(it));
         for one in self.skipped[skipped..].iter_mut().filter(|it| it.kind == SkipKind::Empty && !may_be_work) {
             one.kind = SkipKind::NoLink;
         }
@@ -155,7 +155,7 @@ impl Intake<'_> {
                 "it is not clear which assignment it is for; name it like election.py, or begin it with `# netsplit: election`",
                 "不清楚它属于哪个编程作业；请按 election.py 的形式命名，或在第一行写上 `# netsplit: election`"
             );
-            return self.skip(location, &why, SkipKind::Lost);
+            return self.skip(location, &why, SkipKind::Program);
         };
         if !self.assignments.is_empty() && !self.assignments.iter().any(|set| set == id) {
             let why = say!(
@@ -189,7 +189,6 @@ impl Intake<'_> {
             return self.table(location, table);
         }
         let (mut rest, mut found) = (shown.as_deref().unwrap_or(text).to_owned(), Vec::new());
-        let skipped = self.skipped.len();
         for export in &exports {
             rest = rest.replacen(export, "\n", 1);
             match inbox::exported("", export, self.lang) {
@@ -197,11 +196,16 @@ impl Intake<'_> {
                 Err(why) => self.skip(location, &why, SkipKind::Lost)?,
             }
         }
-        found.extend(find_hand_ins(&rest, self.tasks));
-        match found.is_empty() && self.skipped.len() > skipped {
-            true => Ok(()),
-            false => self.take(location, found),
+        found.extend(self.hand_ins_in(location, &rest)?);
+        self.take(location, found)
+    }
+
+    /// The hand-ins of a text, which may be markup. A program in it is named as not graded.
+    fn hand_ins_in(&mut self, location: Location<'_>, text: &str) -> Result<Vec<RawHandIn>, String> {
+        if programs::is_pasted_in(text) || markup::is_markup(text) && programs::is_pasted_in(&markup::shown(text)) {
+            self.skip(location, &programs::pasted_words(self.lang), SkipKind::Program)?;
         }
+        Ok(find_hand_ins(text, self.tasks))
     }
 
     fn table(&mut self, location: Location<'_>, mut table: Table<'_>) -> Result<(), String> {
@@ -222,6 +226,9 @@ impl Intake<'_> {
                 "其中只有分数，没有运行；如果是 Moodle 中的课件包，请下载含作答内容的“交互报告”"
             );
             return self.skip(location, &why, SkipKind::Unread);
+        }
+        if table.has_program {
+            self.skip(location, &programs::pasted_words(self.lang), SkipKind::Program)?;
         }
         let count = table.skipped;
         if count > 0 && !table.raw_hand_ins.is_empty() {
@@ -282,10 +289,11 @@ impl Intake<'_> {
             Err(Refusal::Damaged) => return self.damaged(location),
         };
         table.is_in_document = !text.contains("<office:spreadsheet");
-        match markup::read_table(&text, &mut table) {
-            true => self.table(location, table),
-            false => self.take(location, find_hand_ins(&text, self.tasks)),
+        if markup::read_table(&text, &mut table) {
+            return self.table(location, table);
         }
+        let found = self.hand_ins_in(location, &text)?;
+        self.take(location, found)
     }
 
     /// Reads the files of an archive.
@@ -330,13 +338,30 @@ impl Intake<'_> {
         let (mut written, mut has_files) = (Vec::new(), false);
         for part in parts {
             match part {
-                mail::Part::Text(text) => written.extend(find_hand_ins(&text, self.tasks)),
+                mail::Part::Text(text) => written.extend(self.hand_ins_in(location, &text)?),
                 mail::Part::Quoted(who, text) => {
-                    written.extend(
-                        find_hand_ins(&text, self.tasks)
-                            .into_iter()
-                            .map(|raw| RawHandIn { who: Some(who.clone()), ..raw }),
+                    let found = self.hand_ins_in(Location { who: Some(&who), ..location }, &text)?;
+                    written.extend(found.into_iter().map(|raw| RawHandIn { who: Some(who.clone()), ..raw }));
+                }
+                mail::Part::Damaged(name) => {
+                    let why = say!(
+                        self.lang,
+                        "this part of the mail cannot be decoded; save it from your mail program, or ask for it again",
+                        "邮件的这一部分无法解码；请用邮件程序把它另存出来，或请对方重新发送"
                     );
+                    self.skip(
+                        Location { path: &format!("{}/{name}", location.path), ..location },
+                        &why,
+                        SkipKind::Lost,
+                    )?;
+                }
+                mail::Part::Signature(name) => {
+                    let why = say!(self.lang, "it seems to belong to the signature", "它看起来是邮件签名的一部分");
+                    self.skip(
+                        Location { path: &format!("{}/{name}", location.path), ..location },
+                        &why,
+                        SkipKind::Empty,
+                    )?;
                 }
                 mail::Part::File(name, bytes) => {
                     self.inner(location, &name, &bytes)?;
@@ -354,6 +379,9 @@ impl Intake<'_> {
     fn take(&mut self, location: Location<'_>, raw_hand_ins: Vec<RawHandIn>) -> Result<(), String> {
         if raw_hand_ins.len() > ROWS_MAX {
             return Err(Excess::Rows.words(self.lang));
+        }
+        if raw_hand_ins.is_empty() && self.skipped.last().is_some_and(|it| it.path == location.path) {
+            return Ok(());
         }
         if raw_hand_ins.is_empty() {
             let why = say!(

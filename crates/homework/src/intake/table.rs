@@ -14,11 +14,12 @@ use super::header::Header;
 use super::json_cell;
 use super::lines::{Tasks, find_hand_ins, find_hand_ins_after};
 use super::links::{links, unwrapped};
+use super::programs::{is_pasted_in, pasted_words};
 use super::rows::ENDS;
 use crate::hand_in::columns::is_like_time;
 use crate::hand_in::label::{Label, Labeller};
 use crate::hand_in::who::Who;
-use crate::hand_in::{Columns, RawHandIn, Remedy, Source};
+use crate::hand_in::{Columns, Lack, MaySolve, RawHandIn, Remedy, Source};
 use crate::seat::unsigned;
 use engine::i18n::{Lang, say};
 use kit::session::words::link_value;
@@ -66,6 +67,8 @@ pub struct Table<'a> {
     /// Whether it has the columns that the teacher chose.
     pub has_chosen: bool,
     pub has_scores: bool,
+    /// Whether a program is pasted outside the rows that name a student.
+    pub has_program: bool,
     /// Whether the table is in a text document, where tables seldom list students.
     pub is_in_document: bool,
     /// The student that a table of labels and values names.
@@ -94,6 +97,7 @@ impl<'a> Table<'a> {
             titles: Vec::new(),
             has_chosen: false,
             has_scores: false,
+            has_program: false,
             is_in_document: false,
             author: None,
             labeller: Labeller::default(),
@@ -141,6 +145,7 @@ impl<'a> Table<'a> {
 
     /// Takes in the text between two tables.
     pub fn prose(&mut self, text: &str) {
+        self.has_program |= is_pasted_in(text);
         self.raw_hand_ins.extend(find_hand_ins(text, self.tasks));
     }
 
@@ -283,15 +288,22 @@ impl<'a> Table<'a> {
             // In a list the name is the one that the student typed.
             raw.who = who.clone().filter(|who| !is_list || who.has_id());
         }
-        if let Some(who) = who.filter(|_| !is_list) {
+        let is_teachers = |at: usize| header.as_ref().is_some_and(|it| it.teachers.contains(&at));
+        let has_program = cells.iter().enumerate().any(|(at, cell)| !is_teachers(at) && is_pasted_in(cell));
+        if let Some(who) = who.filter(|who| !is_list || has_program && who.has_id()) {
+            let lack = |may_solve: MaySolve| move |words| Lack { words, may_solve: may_solve.clone() };
+            let files = cells.iter().filter_map(|cell| attachment_warning(cell, self.lang)).map(lack(MaySolve::Any));
+            let program = has_program.then(|| pasted_words(self.lang)).map(lack(MaySolve::Programs));
             let is_scored = found.is_empty() && source.score.is_some_and(|score| score > 0);
             let score =
                 is_scored.then(|| say!(self.lang, "the table has a score, but no run", "表中有分数，却没有运行"));
-            for lack in cells.iter().filter_map(|cell| attachment_warning(cell, self.lang)).chain(score) {
+            for lack in files.chain(program).chain(score.map(lack(MaySolve::Nothing))) {
                 let name = crate::seat::signed(&who.name, who.ids.first().map_or("", |id| id)).replace(" ()", "");
-                self.notes.push(say!(self.lang, "{name}: {lack}", "{name}：{lack}"));
+                self.notes.push(say!(self.lang, "{name}: {}", "{name}：{}", lack.words));
                 found.push(RawHandIn::lacking(who.clone(), lack));
             }
+        } else {
+            self.has_program |= has_program;
         }
         self.skipped += usize::from(found.is_empty());
         self.raw_hand_ins.extend(found);

@@ -23,7 +23,10 @@ impl Marks {
     pub fn account(&self, pile: &Pile, lang: Lang) -> String {
         let ((all, skipped), students) = (
             pile.counts,
-            self.marks.iter().filter(|mark| !mark.is_absent && (mark.has_work || !mark.is_withheld)).count(),
+            self.marks
+                .iter()
+                .filter(|mark| !mark.is_absent && (mark.has_work || !mark.unread.is_empty() || !mark.is_withheld))
+                .count(),
         );
         let read = all - skipped;
         let counts = say!(

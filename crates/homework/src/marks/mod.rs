@@ -12,11 +12,12 @@ mod question;
 pub(crate) mod scale;
 mod seeds;
 mod table;
+mod unread;
 
 pub use open::{Candidate, OpenSubmission, SeedsOf};
 
 use crate::hand_in::who::Basis;
-use crate::hand_in::{Doubt, Pile, Remedy};
+use crate::hand_in::{Doubt, Lack, Pile, Remedy};
 use crate::identity::class::{Author, Class, List};
 use crate::identity::listed::Listed;
 use crate::identity::unlisted::Unlisted;
@@ -50,6 +51,8 @@ pub struct Rules {
     pub counts_sites: bool,
     /// Whether a run earns points if it may have come with the question; `None` until the teacher has decided.
     pub counts_shared: Option<bool>,
+    /// Whether marks are given although something that could raise them was not read.
+    pub ignores_unread: bool,
     /// The teacher's answers about [open submissions](OpenSubmission), as `--same-student` takes them.
     pub same_students: Vec<String>,
     /// The tasks of the course's earlier versions that count, each with the task that has replaced it.
@@ -142,7 +145,7 @@ pub struct Mark {
     pub is_absent: bool,
     /// The indexes of the student's CSV records in the list of the class.
     pub records: Vec<usize>,
-    /// Whether a doubt or an open submission concerns the student, so that their points and total are not to be used.
+    /// Whether a doubt, an open submission or unread work concerns the student, so that their points and total are not to be used.
     pub is_withheld: bool,
     /// Whether anything of the student's could be graded.
     pub(crate) has_work: bool,
@@ -150,6 +153,8 @@ pub struct Mark {
     pub(crate) is_unsure: bool,
     /// The tasks that the student handed in, but that were not set.
     pub(crate) unset_tasks: BTreeSet<String>,
+    /// What the student handed in that was not read, and may be work.
+    pub(crate) unread: Vec<Lack>,
 }
 
 impl Mark {
@@ -166,6 +171,7 @@ impl Mark {
             has_work: false,
             is_unsure: false,
             unset_tasks: BTreeSet::new(),
+            unread: Vec::new(),
         }
     }
 
@@ -208,7 +214,7 @@ impl Mark {
         self.notes.extend(
             groups.map(|group| say!(lang, "a group's work, handed in as {}", "小组作业，以 {} 的名义提交", group.name)),
         );
-        self.notes.extend(sources().filter_map(|source| source.lack.clone()));
+        self.notes.extend(sources().filter_map(|source| Some(source.lack.as_ref()?.words.clone())));
         let count = self.notes.len();
         let (score, runs) = (
             sources().filter(|it| it.is_of_package).filter_map(|it| it.score).max().unwrap_or(0),
@@ -287,7 +293,8 @@ impl Marks {
             unsettled: class.unsettled.clone(),
             ..Self::default()
         };
-        let (marks, authors) = all.points(&class, checked, rules);
+        let (mut marks, authors) = all.points(&class, checked, rules);
+        unread::note(&mut marks, &authors, &class, &pile.unread);
         let asking = Asking {
             class: &class,
             seats: seats.as_ref(),
@@ -305,6 +312,9 @@ impl Marks {
         all.open = open;
         all.used_answers = class.answers.used.take();
         all.marks = with_notes(marks, &authors, &class, &withheld);
+        if !rules.ignores_unread {
+            all.withhold_for_unread(lang);
+        }
         for author in class.authors.iter().filter(|it| !it.is_open) {
             let way = author.by.filter(|by| class.has_list || *by == By::Answer).ok_or(author.student.basis);
             *all.ways.entry(way).or_default() += 1;
@@ -383,6 +393,7 @@ impl Marks {
         };
         let hand_in = &checked[at];
         mark.has_work = true;
+        mark.unread.extend(unread::of_link(hand_in));
         match self.tasks.iter().position(|task| Some(task) == hand_in.task.as_ref()) {
             Some(column) if mark.hand_ins[column].is_none_or(|best| rank(at) > rank(best)) => {
                 mark.hand_ins[column] = Some(at)
@@ -471,7 +482,7 @@ fn with_notes(marks: Vec<Mark>, authors: &[Vec<&Author<'_>>], class: &Class<'_>,
         let listed = class.roster.listed.get(row);
         let mut sources = authors.iter().flat_map(|author| &author.sources);
         mark.is_withheld = withheld.contains(&row) || sources.any(|source| class.is_doubtful(source));
-        mark.is_absent = authors.is_empty() && !mark.is_withheld;
+        mark.is_absent = authors.is_empty() && mark.unread.is_empty() && !mark.is_withheld;
         if mark.is_withheld {
             mark.notes =
                 vec![say!(lang, "no marks yet: it is unclear whose some work is", "暂无成绩：有作业不清楚属于谁")];

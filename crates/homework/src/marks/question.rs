@@ -127,11 +127,15 @@ impl<'a> Survey<'a> {
                 Owner::Students
             };
         }
+        let most = counts().max().unwrap_or(0);
+        // Honest students may share a run, but they do not all write the same sentence before it.
+        if answered == 0 && self.is_nearly_all(most) && !label.is_plain() && !label.is_signed && !label.is_in_column {
+            return Owner::Unclear;
+        }
         // Where a task has few answers, a second answer alone says nothing about whose the first is.
         if label.is_plain() || has_few_answers_only && !label.names_example() && !self.has_answer_place {
             return Owner::Students;
         }
-        let most = counts().max().unwrap_or(0);
         if are_many(answered, holder_count) {
             let may_coincide = has_few_answers_only || links.keys().any(|link| is_made_at_start(link));
             let is_certain = !may_coincide || label.names_example() && self.has_answer_place;

@@ -41,6 +41,8 @@ pub struct Checked {
     pub(crate) is_sites: bool,
     pub(crate) is_program: bool,
     pub(crate) is_unchecked: bool,
+    /// Whether it has a link that could not be played, as when its end is cut off.
+    pub(crate) is_unread: bool,
     pub(crate) property: Option<String>,
 }
 
@@ -61,6 +63,7 @@ impl Checked {
             is_sites: false,
             is_program: false,
             is_unchecked: false,
+            is_unread: false,
             property: None,
         }
     }
@@ -133,6 +136,8 @@ impl Checker {
         let mut base = Checked::unplayed(hand_in, grade);
         let Some(run) = run else {
             base.task = Some(base.grade.task.clone()).filter(|task| task.contains('/'));
+            let link = &hand_in.row.cells[2];
+            base.is_unread = !link_value(link).is_empty() && !link.contains("?show=");
             return vec![base];
         };
         base.link = Some(link_value(&hand_in.row.cells[2]).to_owned());

@@ -123,22 +123,13 @@ impl Code {
     fn unsolved(&self, hand_in: &HandIn, why: String) -> Checked {
         let task = format!("{ID}/{}", self.assignment.id);
         let own = self.refusal.is_none().then(|| fingerprint(&self.source));
+        let grade = Grade { name: hand_in.row.cells[0].clone(), task: task.clone(), solved: false, why, run: None };
         Checked {
-            student: hand_in.student,
-            file: hand_in.file,
-            source: hand_in.source,
-            label: hand_in.label.clone(),
-            grade: Grade { name: hand_in.row.cells[0].clone(), task: task.clone(), solved: false, why, run: None },
             task: Some(task),
-            link: None,
-            seed: 0,
             // Those who hand in the starter, or nothing, have not copied from each other.
             print: own.filter(|own| ![fingerprint(self.assignment.starter), fingerprint("")].contains(own)),
-            has_few_answers: false,
-            is_sites: false,
             is_program: true,
-            is_unchecked: false,
-            property: None,
+            ..Checked::unplayed(hand_in, grade)
         }
     }
 }

@@ -57,6 +57,7 @@ pub async fn bytes(file: &File, used_bytes: usize) -> Option<Vec<u8>> {
 /// Encodes a grading job: a serialised [`Order`], followed by the contents of all files.
 pub async fn order(
     files: Vec<(String, Vec<u8>)>,
+    unread: Vec<String>,
     assignments: Vec<String>,
     columns: Columns,
     seeds: Range<u64>,
@@ -64,6 +65,7 @@ pub async fn order(
 ) -> Vec<u8> {
     let order = Order {
         files: files.iter().map(|(name, bytes)| (name.clone(), bytes.len())).collect(),
+        unread,
         tasks: task_names().await,
         assignments,
         columns,

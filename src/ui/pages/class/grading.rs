@@ -259,11 +259,12 @@ impl Grading {
                         used_bytes += bytes.len();
                         read.push((path, bytes));
                     }
-                    None => unread.push(format!("{path}{}{}", lab.colon, lab.grade_unread)),
+                    None => unread.push(path),
                 }
             }
-            let order = files::order(read, assignments, given.columns, seeds, lang).await;
-            link.send_message(Msg::OrderReady(round, order, unread));
+            let notes = Vec::from_iter(unread.iter().map(|path| format!("{path}{}{}", lab.colon, lab.grade_unread)));
+            let order = files::order(read, unread, assignments, given.columns, seeds, lang).await;
+            link.send_message(Msg::OrderReady(round, order, notes));
         });
     }
 

@@ -76,6 +76,8 @@ struct Choices {
     counts_shared: Option<bool>,
     /// Whether students' own seeds go unchecked if no course is chosen.
     ignores_seeds: bool,
+    /// Whether marks are given without what could not be read.
+    ignores_unread: bool,
     /// The answers about open submissions.
     answers: Vec<Answered>,
     book: ClassListFile,
@@ -105,6 +107,7 @@ pub fn Results(props: &Props) -> Html {
     let (choices, draw) = (CHOICES.with_borrow(Clone::clone), use_force_update());
     let mut rules = props.syllabus.rules(chunks::entry, props.graded.as_ref().map_or(&[], |graded| &graded.checked));
     rules.needs_course &= !choices.ignores_seeds;
+    rules.ignores_unread = choices.ignores_unread;
     rules.counts_sites = choices.counts_sites;
     rules.counts_shared = choices.counts_shared;
     rules.same_students = choices.answers.iter().map(|it| it.answer.clone()).collect();
@@ -142,9 +145,11 @@ fn view(
     let has_marks = marks.are_usable(&doubts);
     // The question stays after it is answered, so that the answer can be changed.
     let asks_shared = choices.counts_shared.is_some() || doubts.iter().any(|doubt| doubt.remedy == Remedy::SharedRuns);
+    let asks_unread = choices.ignores_unread || doubts.iter().any(|doubt| doubt.remedy == Remedy::Unread);
     let has_sites = marks.findings.iter().any(|it| it.copied == Some(Copied::Site));
     let on_answers = choosing(draw, |choices, answers| choices.answers = answers);
     let counts_sites = (choices.counts_sites, choosing(draw, |choices, counts| choices.counts_sites = counts));
+    let cautions = [marks.cautions(lang), marks.unread_cautions(lang)].concat();
     let unfilled = has_list.then(|| marks.unfilled(lang)).into_iter().flatten();
     html! {
         <>
@@ -155,6 +160,7 @@ fn view(
             if !doubts.is_empty() || !marks.open.is_empty() {
                 <Settling {doubts} {has_marks} open={marks.open.len()} on_columns={&props.on_columns} {lang} />
             }
+            if asks_unread { { unread(choices.ignores_unread, draw, lang) } }
             if props.syllabus.is_empty() && graded.checked.iter().any(Checked::has_personal_seed) {
                 <label class="check" data-role="no-course">
                     <input type="checkbox" checked={choices.ignores_seeds}
@@ -170,7 +176,7 @@ fn view(
                 { task_bars(marked, lang) }
                 <MarksTable shown={marked.clone()} />
                 <div class="beside__list" data-role="cautions">
-                    { for marks.cautions(lang).into_iter().chain(unfilled).map(|words| html! { <p class="notice">{ words }</p> }) }
+                    { for cautions.into_iter().chain(unfilled).map(|words| html! { <p class="notice">{ words }</p> }) }
                 </div>
             }
             if asks_shared {
@@ -188,6 +194,23 @@ fn view(
                 </button>
             </details>
         </>
+    }
+}
+
+/// The choice to give the marks that unread work withholds.
+fn unread(is_ignored: bool, draw: &UseForceUpdateHandle, lang: Lang) -> Html {
+    html! {
+        <div data-role="unread">
+            <label class="check">
+                <input type="checkbox" checked={is_ignored} aria-describedby="help-unread"
+                    onchange={choosing(draw, |choices, _: Event| choices.ignores_unread ^= true)} />
+                <span>{ lang.pick("Give the marks without what could not be read", "不计无法读取的内容，照常给出成绩") }</span>
+            </label>
+            <p id="help-unread" class="field__help">{ lang.pick(
+                "It may raise these students' marks. First ask them for it in a form that is read, and add that under Choose files….",
+                "这些内容可能提高相关学生的成绩。请先向他们要一份可以读取的版本，再通过“选择文件……”加入。",
+            ) }</p>
+        </div>
     }
 }
 

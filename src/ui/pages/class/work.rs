@@ -21,6 +21,8 @@ use std::ops::Range;
 pub struct Order {
     /// Each file's name and length in bytes.
     pub files: Vec<(String, usize)>,
+    /// The names of the files that the page could not read.
+    pub unread: Vec<String>,
     pub tasks: Vec<TaskName>,
     /// The assignments that the course sets.
     pub assignments: Vec<String>,
@@ -72,6 +74,7 @@ pub async fn grade(order: &[u8], host: Host, post: &dyn Fn(News) -> bool) -> boo
     };
     let lang = Lang::from_tag(&order.lang).unwrap_or_default();
     let mut intake = Intake::new(&order.tasks, lang).with_assignments(&order.assignments).with_columns(order.columns);
+    order.unread.iter().for_each(|name| intake.add_refused(name));
     let mut refused = Vec::new();
     for (name, length) in &order.files {
         let contents = bytes.split_off(..*length).unwrap_or_default();
