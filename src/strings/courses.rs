@@ -55,7 +55,7 @@ super::tables! {
     one_moment: "1 moment", "1 个场景";
     moments: "{0} moments", "{0} 个场景";
     your_story: "your story “{0}”", "你的故事“{0}”";
-    own_seeds: "each student's work differs", "每名学生的内容各不相同";
+    own_seeds: "each student has their own seeds", "每名学生有各自的种子";
     version: "{0} (version {1})", "{0}（版本 {1}）";
     numbered: "{0} ({1})", "{0}（{1}）";
     draft: "Draft", "草稿";

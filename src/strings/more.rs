@@ -67,15 +67,21 @@ tables! {
     task_open: "not yet", "未完成";
     hand_in_open: "Hand in…", "提交……";
     hand_in_title: "Hand in", "提交作业";
-    hand_in_note: "Send this text to your teacher, or save it as a file to upload. Each line has your name, a task, and the link of the run that solved it.",
-        "请把这段文字交给老师，或保存为文件后上传。每一行包含你的姓名、一个任务，以及完成该任务的那次运行的链接。";
+    hand_in_note: "Send this text to your teacher, or save it as a file to upload. Each line has your name and ID, a task, and the link of the run that solved it.",
+        "请把这段文字交给老师，或保存为文件后上传。每一行包含你的姓名和学号、一个任务，以及完成该任务的那次运行的链接。";
     instructions: "Your teacher's instructions", "老师的要求";
     hand_in_more: "If the course has further tasks:", "如果课程里还有别的任务：";
     hand_in_rest: "hand them all in at once", "一次提交全部任务";
     hand_in_text: "What to send", "要提交的文字";
     hand_in_save: "Save as a file", "保存为文件";
     hand_in_nameless: "Write your name, and the text to send appears here.", "填写姓名后，要提交的文字会出现在这里。";
+    outside_course: "Your course sets this task, but you are outside it. A run that you make here earns no point there.",
+        "你的课程布置了这个任务，但你现在不在课程中。在这里完成的运行，在课程中不计分。";
+    enter_course: "Work on it in the course", "进入课程做这个任务";
     your_name: "Your name", "姓名";
+    your_id: "Your student ID", "你的学号";
+    name_and_id_first: "Both are part of everything you hand in. Write them the way your teacher knows them. Leave the ID empty only if you have none.",
+        "提交的内容都会带上姓名和学号，请按老师认得的写法填写。只有在没有学号时才可以不填。";
     name_first: "It is part of everything you hand in. Write it the way your teacher knows it.",
         "提交的内容都会带上姓名，请按老师认得的写法填写。";
     no_run: "Its run was not saved. Solve the task again to hand it in.",

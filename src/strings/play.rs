@@ -128,5 +128,6 @@ tables! {
     lecture_story: "Story {0} of {1}", "故事 {0} / {1}";
     lecture_playground: "playground", "试验场";
     lecture_over: "End of the lecture", "本堂课到此结束";
+    lecture_again_in_course: "To replay it, and break it yourself, open your course's link.", "要重放并亲手制造故障，请打开课程的链接。";
     lecture_again: "Replay it, and break it yourself:", "可以在这里重放，并亲手制造故障：";
 }

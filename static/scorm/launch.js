@@ -128,7 +128,7 @@ const mayNotCount = !hasCredit(lms) && (ledger.hasNews || ledger.count < course.
 const kept = new Map([
   ['netsplit.lang', lms.get('cmi.student_preference.language') === 'zh-CN' ? 'zh-CN' : course.lang],
   ['netsplit.name', lms.get('cmi.core.student_name')],
-  [`netsplit.id.${course.key}`, lms.get('cmi.core.student_id')],
+  [course.key ? `netsplit.id.${course.key}` : 'netsplit.id', lms.get('cmi.core.student_id')],
 ]);
 const [status, button, frame, dialog] = /** @type {[HTMLElement, HTMLElement, HTMLIFrameElement, HTMLDialogElement]} */ (
   ['p', 'button', 'iframe', 'dialog'].map((name) => document.querySelector(name))

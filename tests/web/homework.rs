@@ -195,6 +195,9 @@ async fn one_task_and_all_that_is_solved_are_handed_in_by_the_same_dialog() {
         assert!(tasks.all("dialog").is_empty());
     }
     assert_eq!(storage::get("name").as_deref(), Some("Lovelace, Ada"));
+    tasks.click("[data-role=hand-in-all]").await;
+    type_into(&tasks.one("dialog [data-role=typed-id]"), "(s101)").await;
+    assert!(copied_by_hand(&tasks, "dialog .copy > button").await.starts_with("\"Lovelace, Ada (s101)\",raft/"));
 }
 
 #[wasm_bindgen_test]

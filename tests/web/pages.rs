@@ -140,6 +140,10 @@ async fn a_course_has_just_its_lessons_tasks_and_variants_and_says_what_is_lacki
     assert_eq!(text(&variants[0]).trim(), "Broken variants: Vote not persisted");
     let open = href(&course.one("[data-lesson=raft] a.btn--primary"));
     assert_eq!(open, format!("#/lesson/raft?course={COURSE}"));
+    assert!(course.all("a[href^='#/teach']").is_empty(), "a student is not led to the teacher's pages");
+    drop(course);
+    set_stored("my-courses.0", COURSE);
+    let course = page(Page::Course, COURSE).await;
     let change = course.named(LabStrings::EN.course_change);
     assert_eq!(href(&change), format!("#/teach?{COURSE}"));
     drop(course);

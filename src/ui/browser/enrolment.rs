@@ -32,7 +32,8 @@ pub fn id() -> Option<String> {
     id_for(&key()?)
 }
 
-fn id_for(key: &str) -> Option<String> {
+/// The student ID that the reader entered for the course with this key.
+pub fn id_for(key: &str) -> Option<String> {
     storage::get(&format!("id.{key}")).filter(|id| !id.trim().is_empty())
 }
 

@@ -12,6 +12,7 @@ use crate::ui::browser::settings::Prefs;
 use crate::ui::lab::{Lab, Panel};
 use crate::ui::model::command::Command;
 use crate::ui::model::story_progress::StoryId;
+use crate::ui::site::progress::course_offer;
 use crate::what_if::listing::LISTED;
 use yew::prelude::*;
 
@@ -109,8 +110,15 @@ fn build(prefs: &Prefs, props: &Props) -> Html {
             on.emit(Command::HandIn(task));
         }
     });
+    let opened = props
+        .tasks
+        .iter()
+        .find(|task| asked_rule(task.id).is_some_and(|it| rule_to_open.is_none_or(|rule| rule == it)));
     html! {
-        <Lab {hand_in} panel={Panel::Build} lesson={props.lesson} lang={prefs.lang()} prose={props.prose}
-            rules={rules.collect::<Vec<_>>()} {detail} {say} />
+        <>
+            { opened.and_then(|task| course_offer(props.lesson, task.id, prefs.lang())) }
+            <Lab {hand_in} panel={Panel::Build} lesson={props.lesson} lang={prefs.lang()} prose={props.prose}
+                rules={rules.collect::<Vec<_>>()} {detail} {say} />
+        </>
     }
 }

@@ -105,6 +105,7 @@ pub fn TasksPanel(props: &Props) -> Html {
             }
             { progress::frame_warning("notice", lang) }
             if let Some(task) = current_task.first() {
+                { progress::course_offer(props.lesson, task.id, lang) }
                 <ol>{ if solves(task) { ending(lang, props, task, next_task(props, task.id, &is_solved)) } else { card(task) } }</ol>
                 <div class="tasks__account">{ props.play.clone() }</div>
                 // The key makes the list collapse again when the task changes.

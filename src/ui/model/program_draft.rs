@@ -1,7 +1,19 @@
 //! A student's Python program for one assignment. One that is replaced, other than by typing, is kept as an earlier draft.
 
 use super::documents::{Documents, Id};
-use workshop::Assignment;
+use crate::homework::seat::Seat;
+use workshop::{Assignment, LISTED};
+
+/// Puts away the drafts of the student with the `earlier` ID, and brings back those of the `next`.
+pub fn change_student(documents: &Documents, earlier: &str, next: &str) {
+    // A seed serves as a fingerprint of the ID, however that was typed.
+    let [earlier, next] = [earlier, next].map(|id| format!(".{}", Seat::of("", id).seed(0)));
+    for listed in LISTED.iter().filter(|_| earlier != next) {
+        let id = |scope: &str| Id::Program { assignment: listed.id, scope: scope.to_owned() };
+        documents.move_with_bin(&id(""), &id(&earlier));
+        documents.move_with_bin(&id(&next), &id(""));
+    }
+}
 
 pub struct ProgramDraft {
     id: Id,
@@ -11,7 +23,7 @@ pub struct ProgramDraft {
 
 impl ProgramDraft {
     pub fn load(documents: &Documents, assignment: &'static Assignment) -> Self {
-        let id = Id::Program { assignment: assignment.id };
+        let id = Id::Program { assignment: assignment.id, scope: String::new() };
         let source = documents.get(&id).unwrap_or_else(|| assignment.starter.to_owned());
         Self { id, starter: assignment.starter, source }
     }

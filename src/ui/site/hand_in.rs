@@ -15,6 +15,8 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 const NAME: &str = "name";
+/// The key of the ID that is typed beside the name. A course with own seeds has its own: see [`enrolment::id`].
+const ID: &str = "id";
 /// How many lines of the text are shown at most.
 const ROWS_MAX: usize = 8;
 
@@ -23,9 +25,19 @@ pub fn name() -> String {
     storage::get(NAME).unwrap_or_default()
 }
 
-/// The student's name, with their ID if the course gives each student their own seeds.
+/// The ID that submissions carry; empty if there is none.
+pub fn id() -> String {
+    enrolment::id().or_else(|| storage::get(ID)).unwrap_or_default()
+}
+
+/// Keeps the ID for courses without own seeds. Brackets would end it early in a submission.
+pub fn set_id(id: &str) {
+    storage::set(ID, &id.replace(['(', ')'], ""));
+}
+
+/// The student's name, with their ID if they have given one.
 pub(in crate::ui) fn signed_name() -> String {
-    enrolment::id().map_or_else(name, |id| signed(&name(), &id))
+    if id().trim().is_empty() { name() } else { signed(&name(), &id()) }
 }
 
 /// Keeps the name. False when the browser refuses.
@@ -80,7 +92,7 @@ pub struct Props {
     pub on_close: Callback<()>,
 }
 
-/// The dialog: a field for the student's name, and the lines to copy or save.
+/// The dialog: fields for the student's name and ID, and the lines to copy or save.
 #[component]
 pub fn HandIn(props: &Props) -> Html {
     let strings = use_prefs().strings();
@@ -129,22 +141,29 @@ pub(in crate::ui) fn instructions(strings: &Strings, course: &str) -> Option<Htm
     )
 }
 
-/// The field for the reader's name; `help` is the id of its help text.
+/// The fields for the reader's name and ID; `help` is the id of their help text. A course with own seeds asks for the ID
+/// on its own page, since the runs are made from it.
 pub fn name_field(strings: &Strings, help: &'static str, name: &str, on_name_change: &Callback<()>) -> Html {
     let more = strings.more();
-    let on_input = on_name_change.reform(|event: InputEvent| {
-        if let Some(input) = event.target_dyn_into::<HtmlInputElement>() {
-            set_name(&input.value());
-        }
-    });
+    let typed = |event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value();
+    let on_name = on_name_change.reform(move |event| _ = set_name(&typed(event)));
+    let on_id = on_name_change.reform(move |event| set_id(&typed(event)));
+    let asks_for_id = enrolment::key().is_none();
     html! {
         <div class="field">
             <label class="field">
                 <span>{ more.your_name }</span>
                 <input autocomplete="name" maxlength="100" value={name.to_owned()}
-                    aria-describedby={help} oninput={on_input} data-role="name" />
+                    aria-describedby={help} oninput={on_name} data-role="name" />
             </label>
-            <p id={help} class="field__help">{ more.name_first }</p>
+            if asks_for_id {
+                <label class="field">
+                    <span>{ more.your_id }</span>
+                    <input autocomplete="off" autocapitalize="off" spellcheck="false" maxlength="64" value={id()}
+                        aria-describedby={help} oninput={on_id} data-role="typed-id" />
+                </label>
+            }
+            <p id={help} class="field__help">{ if asks_for_id { more.name_and_id_first } else { more.name_first } }</p>
         </div>
     }
 }

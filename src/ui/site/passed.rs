@@ -10,10 +10,21 @@ fn shared_key(assignment: &str) -> String {
     format!("{}.passed.{assignment}", workshop::ID)
 }
 
-fn own_key(assignment: &str) -> String {
+fn key_for(assignment: &str, id: Option<String>) -> String {
     // A seed serves as a fingerprint of the ID, however that was typed.
-    let suffix = enrolment::id().map(|id| format!(".{}", Seat::of("", &id).seed(0)));
+    let suffix = id.map(|id| format!(".{}", Seat::of("", &id).seed(0)));
     shared_key(assignment) + &suffix.unwrap_or_default()
+}
+
+fn own_key(assignment: &str) -> String {
+    key_for(assignment, enrolment::id())
+}
+
+/// Takes over the pass that was made under the ID for an earlier version of the course, unless there is one.
+pub fn adopt(assignment: &str, earlier_id: &str) {
+    if link(assignment).is_none() {
+        keep(assignment, storage::get(&key_for(assignment, Some(earlier_id.to_owned()))).as_deref());
+    }
 }
 
 /// The link of the last program that passed.

@@ -1,11 +1,15 @@
 //! The tasks that were solved in this browser: keeping them, and showing that they are.
 
+use super::map::LAST_COURSE;
+use crate::homework::course::Part;
+use crate::homework::query::value;
 use crate::homework::{Solved, known, read_kept, write_kept};
 use crate::i18n::Lang;
 use crate::session::TaskView;
 use crate::sim::ENGINE_VERSION;
 use crate::strings::{StorageStrings, Strings};
 use crate::ui::browser::{enrolment, site_url, storage};
+use crate::ui::model::route::LessonRoute;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
@@ -77,6 +81,18 @@ pub(in crate::ui) fn frame_warning(class: &'static str, lang: Lang) -> Html {
             <p>{ strings.framed }{ " " }<a {href} target="_blank" rel="noopener">{ strings.framed_leave }</a></p>
         </div>
     }
+}
+
+/// Outside a course, offers to enter the one that was opened last, if that sets this task with own seeds.
+pub(in crate::ui) fn course_offer(lesson: &str, task: &str, lang: Lang) -> Option<Html> {
+    let query = storage::get(LAST_COURSE).filter(|_| enrolment::course().is_none())?;
+    value(&query, "own")?;
+    Part::of(&query, lesson).filter(|part| part.has_task(task))?;
+    let route = LessonRoute { task: Some(task.to_owned()), course: Some(query), ..LessonRoute::start(lesson) };
+    let strings = Strings::of(lang).more();
+    Some(html! {
+        <p class="notice" data-role="course-offer">{ strings.outside_course }{ " " }<a href={route.hash()}>{ strings.enter_course }</a></p>
+    })
 }
 
 fn is_readable(link: &str) -> bool {

@@ -8,6 +8,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findings } from './access.mjs';
 import { LAPTOP, PHONE } from '../support/browser.mjs';
+import { saved } from '../support/classroom.mjs';
 import { afresh } from '../support/classroom.mjs';
 import { tagged } from '../runner/tags.mjs';
 
@@ -131,6 +132,15 @@ async function crashByHand(lesson) {
   await type(page, await readFile(join(TESTS, 'solutions/unique-ids/reference.py'), 'utf8'));
   await role(page, 'try-again').click();
   await verdict(page, 'survives that failure');
+  await checkSavedFile(page);
+}
+
+/** A saved program bears its student's name and ID. */
+async function checkSavedFile(page) {
+  await fromMenu(page, 'save');
+  await page.getByLabel('Your name').fill('Ada');
+  await page.getByLabel('Your student ID').fill('s101');
+  assert.match(String(await saved(page, 'save-program')), /^# netsplit: unique-ids\n# student: Ada \(s101\)\n/);
 }
 
 /** Errors and runaways name their line, in Chinese, and what is printed stays text. */

@@ -69,7 +69,7 @@ export default {
     await page.getByRole('checkbox', { name: 'Brief: Shop · 15 min' }).waitFor();
   },
 
-  async 'a passed program belongs to the ID under which it was passed'(visits) {
+  async 'a passed program belongs to the ID under which it was passed, and stays when own seeds are turned off'(visits) {
     const query = 'own=0a1b&py=election&l=&v=1';
     const student = await visits.visit({ path: `#/course?${query}` });
     const { page } = student;
@@ -90,6 +90,9 @@ export default {
     await page.locator('.task--solved[data-assignment=election]').waitFor({ state: 'attached' });
     await student.follow(`#/course?${query}`);
     assert.deepEqual([await solvedUnder('s2'), await solvedUnder('S1')], [0, 1]);
+    await student.follow('#/course?was-own=0a1b&py=election&l=&v=3');
+    await page.locator('[data-role=id-given]').waitFor({ state: 'detached' });
+    await page.locator('.task--solved[data-assignment=election]').waitFor();
   },
 
   async 'one student solves, one copies and one hands in nothing: the marks are in the worksheet'(visits) {
@@ -210,7 +213,12 @@ export default {
     await page.getByRole('link', { name: 'Grade', exact: true }).click();
     await page.locator('[data-role=first-seed]').fill('100');
     await page.locator('[data-role=runs]').fill('20');
+    // Without the course, nothing says what these files are for.
+    const chooser = page.getByLabel('The course to grade');
+    await chooser.selectOption({ index: 0 });
     await page.locator('[data-role=files]').setInputFiles(download);
+    await page.getByText('it is not clear which assignment').first().waitFor();
+    await chooser.selectOption({ index: 1 });
     await page.locator('[data-role=conditions]', { hasText: 'seeds 100..120' }).waitFor();
     assert.match(String(await saved(page, 'save-marks')), /^\ufeffname,id,workshop\/exactly-once,total,notes\nAda,7001,1,1,\nBo,7002,0,0,.*fails in run 1.*\n$/);
     await page.getByText('Every hand-in').click();
@@ -249,6 +257,12 @@ export default {
     await lesson.tab('Tasks').click();
     await page.locator('[data-role=foreign-seed] button').click();
     await page.locator('[data-role=foreign-seed]').waitFor({ state: 'detached' });
+    await lesson.follow('#/lesson/raft?task=two-terms');
+    await page.getByRole('link', { name: 'Work on it in the course' }).click();
+    await page.locator('[data-role=course-offer]').waitFor({ state: 'detached' });
+    await page.locator('.task--asked[data-id=two-terms]').waitFor();
+    assert.ok(page.url().endsWith(`course=${course}`));
+    assert.equal(await page.locator('[data-role=foreign-seed]').count(), 0);
   },
 
   async 'a story is offered by itself, on the map and in a course'(visits) {

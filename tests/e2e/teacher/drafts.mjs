@@ -144,9 +144,13 @@ export default {
     await page.locator('[aria-live]', { hasText: 'Grade everybody with this new link' }).waitFor({ state: 'attached' });
 
     await afresh(page, '#/teach?new=1&l=raft:two-terms&v=1');
-    await ownSeeds.check();
+    const proposed = await page.inputValue('[data-role=course-link]');
+    assert.match(proposed, /[?&]own=/);
+    await page.reload();
+    assert.equal(await page.inputValue('[data-role=course-link]'), proposed);
+    await ownSeeds.uncheck();
     await page.getByText('as a draft').waitFor();
-    assert.doesNotMatch(await page.inputValue('[data-role=course-link]'), /was-own/);
+    assert.doesNotMatch(await page.inputValue('[data-role=course-link]'), /own/);
   },
 
   async 'a student who changes their ID is first told what becomes of their work'(visits) {

@@ -88,6 +88,7 @@ export default {
     await page.click('[data-role=accept-exact]');
     await card('Lea').getByRole('button', { name: 'Lea Okafor (412349)' }).click();
     await card('Pat').locator('[data-role=not-in-class]').click();
+    await card('Pepe').locator('[data-role=not-in-class]').dispatchEvent('click', { detail: 2 });
     assert.equal(await totals(), '1,1,1,1,1,');
     await card('Pepe').locator('select').selectOption('Xavier Roe (700000)');
     await page.click('[data-role=give-to]');
@@ -102,6 +103,13 @@ export default {
     await card('Lea').waitFor();
     await grade(page, await written('lines.txt', lines));
     assert.equal(await page.locator('[data-role=drop-list], [data-role=answers]').count(), 0, 'clearing forgets the choices');
+
+    await grade(page, await written('cut.txt', `Ada,raft/two-terms,${one}\nBo,raft/two-terms,${other.slice(0, -9)}\n`));
+    await page.locator('[data-role=doubts]', { hasText: 'Bo: the link is damaged' }).waitFor();
+    assert.equal(await totals(), '1,');
+    await page.getByLabel('Give the marks without what could not be read').check();
+    await page.locator('[data-role=cautions]', { hasText: 'Bo: the link is damaged' }).waitFor();
+    assert.equal(await totals(), '1,0');
   },
 
   async 'the teacher settles what is not clear: whose a shared run is, and the columns, from a list or by a roster'(visits) {

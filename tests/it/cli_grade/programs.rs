@@ -7,6 +7,7 @@ use super::{folder, grade, solution};
 use crate::common::cli::{program, run_with_stdin, text};
 use crate::common::programs::{check_report, reference, starter};
 use netsplit::homework::Solved;
+use netsplit::homework::code::signed_source;
 use netsplit::homework::file::{self, Homework, Refusal};
 use netsplit::session::words::link_value;
 use serde_json::Value;
@@ -65,6 +66,18 @@ fn a_download_of_programs_fills_the_gradebook_and_copies_are_noted() {
     let output = grade(&[&args[..], &["--into", &path], &strangers].concat(), &download);
     let expect = book.replacen('#', "10.00", 1).replace('#', "0.00");
     assert_eq!(text(&output.stdout), expect);
+}
+
+#[test]
+fn a_saved_program_says_whose_it_is() {
+    let friends = signed_source("commit", "Ada (s101)", "(");
+    let own = signed_source("commit", "Bo (s102)", &friends);
+    assert_eq!(own, "# netsplit: commit\n# student: Bo (s102)\n(");
+    let class = folder("signed-programs", &[("commit.py", &friends), ("commit (2).py", &own.replace('\n', "\r\n"))]);
+    assert_eq!(rows(&graded(&[&class], b"").0), ["Bo (s102) workshop/commit!", "Ada (s101) workshop/commit!"]);
+    let roster = folder("signed-roster", &[("a.csv", "Name,ID\nAda Roe,s101\nBo Lee,s102\nCy Wu,s103")]) + "/a.csv";
+    let marks = grade(&[&class, "--marks", "--roster", &roster], b"");
+    assert!(marks.status.success() && text(&marks.stderr).contains("nothing: Cy Wu"), "{}", text(&marks.stderr));
 }
 
 #[test]

@@ -285,9 +285,12 @@ impl Sorting<'_> {
         }
     }
 
-    /// Names the students of the programs that no platform has named.
+    /// Names the students of the programs that bear no name, and that no platform has named.
     fn name_owners(&mut self) {
-        let unnamed = self.raw_hand_ins.iter_mut().filter(|raw| raw.program.is_some() && raw.who.is_none());
+        let unnamed = self
+            .raw_hand_ins
+            .iter_mut()
+            .filter(|raw| raw.program.is_some() && raw.who.is_none() && raw.name.is_empty());
         let unnamed: Vec<_> = unnamed.collect();
         let paths: Vec<&str> = unnamed.iter().map(|raw| &*self.pile.files[raw.file]).collect();
         let (names, mut seen) = (owners::names(&paths), BTreeSet::new());

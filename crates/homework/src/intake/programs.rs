@@ -4,6 +4,26 @@ use crate::text::decode;
 use engine::i18n::{Lang, say};
 use workshop::{ID, LISTED, SourceError, clean_source};
 
+/// Begins the second line of a program that the page has saved.
+const STUDENT_LINE: &str = "# student:";
+
+/// A program as the page saves it: after a line with its assignment, and one with its student's name and ID.
+pub fn signed_source(assignment: &str, student: &str, source: &str) -> String {
+    let head = format!("# netsplit: {assignment}\n");
+    let mut source = source.strip_prefix(&head).unwrap_or(source);
+    if source.starts_with(STUDENT_LINE) {
+        source = source.split_once('\n').map_or("", |(_, rest)| rest);
+    }
+    let student = student.replace(char::is_control, " ");
+    if student.trim().is_empty() { head + source } else { format!("{head}{STUDENT_LINE} {student}\n{source}") }
+}
+
+/// The name in the second line of a program that the page has saved.
+pub(crate) fn student(text: &str) -> &str {
+    let mut lines = text.split(['\n', '\r']).filter(|line| !line.trim().is_empty());
+    lines.nth(1).and_then(|line| line.strip_prefix(STUDENT_LINE)).unwrap_or_default().trim()
+}
+
 /// The name of a file without its folders and without `.py`; `None` if it has another ending.
 pub fn stem(path: &str) -> Option<&str> {
     let name = path.rsplit(['/', '\\']).next()?;

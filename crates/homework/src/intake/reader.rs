@@ -168,7 +168,7 @@ impl Intake<'_> {
         let task = format!("{}/{id}", workshop::ID);
         let raw = RawHandIn {
             program: Some(programs::source(bytes).map_err(|error| error.words(self.lang))),
-            ..RawHandIn::new(String::new(), Some(task), "")
+            ..RawHandIn::new(programs::student(&text).to_owned(), Some(task), "")
         };
         self.take(location, vec![raw])
     }

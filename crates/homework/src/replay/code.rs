@@ -1,7 +1,7 @@
 //! Homework that is a program. One good run shows nothing, so only the source counts, and it is checked on the
 //! teacher's seeds. The caller has the interpreter and makes the runs, in threads or between frames.
 
-pub use crate::intake::programs::source;
+pub use crate::intake::programs::{signed_source, source};
 pub use crate::syntax::carries_code;
 
 use super::check::Checked;

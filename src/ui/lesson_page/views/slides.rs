@@ -4,7 +4,7 @@ use super::View;
 use crate::lessons::{abouts, position, question};
 use crate::strings::PlayStrings;
 use crate::ui::browser::prose::{first_sentence, fragment, prose_text};
-use crate::ui::browser::{classroom_url, site_url};
+use crate::ui::browser::{classroom_url, enrolment, site_url};
 use crate::ui::model::command::Command;
 use crate::ui::model::onward::Slide;
 use crate::ui::model::player::{LessonModel, cards};
@@ -66,7 +66,12 @@ fn closing_slide(view: &View, stories: &[StoryId]) -> Option<Html> {
     let content = html! {
         <div class="prose">
             <ul class="hall__topics">{ for titles.into_iter().map(|title| html! { <li>{ title }</li> }) }</ul>
-            <p>{ strings.lecture_again }{ " " }<strong translate="no">{ url }</strong></p>
+            // Outside such a course, a student's runs would lack their seed.
+            if enrolment::key().is_some() {
+                <p>{ strings.lecture_again_in_course }</p>
+            } else {
+                <p>{ strings.lecture_again }{ " " }<strong translate="no">{ url }</strong></p>
+            }
         </div>
     };
     let leave = view.strings.more().presenter_end;

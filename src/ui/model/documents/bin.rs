@@ -85,6 +85,20 @@ impl Documents {
         self.save_entries(id, &entries);
     }
 
+    /// Gives a document and its part of the bin another id. A text that is there already goes to that one's bin. If the
+    /// browser refuses a copy, the originals stay.
+    pub fn move_with_bin(&self, from: &Id, to: &Id) {
+        let entries = self.bin_entries(from);
+        entries.iter().rev().for_each(|entry| self.put_in_bin(to, entry));
+        if let Some(text) = self.get(from) {
+            self.write(to, None, &text);
+        }
+        if !self.is_unsaved(to) {
+            entries.iter().for_each(|entry| self.erase_text(from, entry));
+            self.remove_duplicate(from);
+        }
+    }
+
     /// Puts a text back into its list: in its old slot, unless that has another text by now. `None` if the list is full.
     pub fn restore(&self, binned: &Binned) -> Option<Slot> {
         let Binned { list, slot, ref text } = *binned;

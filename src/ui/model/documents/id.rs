@@ -42,9 +42,11 @@ impl List {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Id {
     Listed(List, Slot),
-    /// The Python program for this assignment.
+    /// The Python program for this assignment. `scope` is empty for the one in the editor, and otherwise names the
+    /// student for whom it is put away.
     Program {
         assignment: &'static str,
+        scope: String,
     },
     /// The latest design of each level. `scope` tells apart the students of a course who share a browser.
     Designs {
@@ -56,7 +58,7 @@ impl Id {
     pub(super) fn key(&self) -> String {
         match self {
             Self::Listed(list, slot) => format!("{}{slot}", list.key_prefix()),
-            Self::Program { assignment } => format!("workshop.draft.{assignment}"),
+            Self::Program { assignment, scope } => format!("workshop.draft.{assignment}{scope}"),
             Self::Designs { scope } => format!("drafts.design{scope}"),
         }
     }
@@ -65,7 +67,7 @@ impl Id {
     pub(super) fn bin_key(&self) -> String {
         match self {
             Self::Listed(list, _) => format!("{}bin", list.key_prefix()),
-            Self::Program { assignment } => format!("workshop.earlier.{assignment}"),
+            Self::Program { assignment, scope } => format!("workshop.earlier.{assignment}{scope}"),
             Self::Designs { scope } => format!("replaced.design{scope}"),
         }
     }

@@ -16,7 +16,7 @@ use crate::ui::model::my_courses::links::SavedLinks;
 use crate::ui::model::my_courses::{Item, MyCourses};
 use crate::ui::model::my_story::Story;
 use crate::ui::model::my_story::library::Library;
-use crate::ui::model::program_draft::ProgramDraft;
+use crate::ui::model::program_draft::{ProgramDraft, change_student};
 use std::collections::BTreeSet;
 
 const STORAGE_0_1_5: &str = include_str!("../../../../tests/it/released/storage-0.1.5.json");
@@ -335,4 +335,23 @@ fn a_title_that_another_tab_has_typed_goes_to_the_bin_when_it_is_overwritten_uns
     assert_eq!(page.binned(List::Stories), []);
     library.amend(slot, &shown, &titled("mine"));
     assert_eq!(page.binned(List::Stories)[0].text, titled("theirs").write());
+}
+
+#[test]
+fn another_student_id_gets_its_own_drafts_and_the_first_gets_all_back() {
+    let page = Browser::default().open();
+    let starter = program(&page).source;
+    let texts = || (program(&page).source, program(&page).earlier(&page));
+    program(&page).edit(&page, "first".to_owned());
+    program(&page).replace(&page, "second".to_owned());
+    let own = texts();
+    change_student(&page, "s101", " S101");
+    assert_eq!(texts(), own);
+    change_student(&page, "s101", "s102");
+    assert_eq!(texts(), (starter, Vec::new()));
+    program(&page).edit(&page, "other".to_owned());
+    change_student(&page, "s102", "s101");
+    assert_eq!(texts(), own);
+    change_student(&page, "s101", "s102");
+    assert_eq!(texts(), ("other".to_owned(), Vec::new()));
 }

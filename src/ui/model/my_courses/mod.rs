@@ -85,11 +85,10 @@ pub fn full(lang: Lang) -> String {
     fill(CourseStrings::of(lang).full, &[&List::Courses.capacity().to_string()])
 }
 
-/// An empty course that inherits the newest course's instructions, language and settings against copying. If that
-/// course has per-student seeds, the new one derives its own from `key`, so that one week's runs do not count for the
-/// next.
+/// An empty course that inherits the newest course's instructions, language and hiding of solutions. Its students get
+/// their own seeds from `key`, so that neither a friend's link nor one of another week counts.
 pub fn next_course(documents: &Documents, key: String) -> Syllabus {
-    let mut next = Syllabus::default();
+    let mut next = Syllabus { key: Some(key), ..Syllabus::default() };
     // Prefer the teacher's own courses: one that was only pasted in for grading may be a colleague's. Among equals,
     // `max_by_key` returns the last, which is the newest.
     let courses = documents.all(List::Courses).filter_map(|(slot, text)| {
@@ -100,7 +99,6 @@ pub fn next_course(documents: &Documents, key: String) -> Syllabus {
     if let Some((_, last)) = courses.max_by_key(|(is_own, _)| *is_own) {
         next.instructions = last.instructions;
         next.course.lang = last.course.lang;
-        next.key = last.key.and(Some(key));
         next.hides_solutions = last.hides_solutions;
     }
     next

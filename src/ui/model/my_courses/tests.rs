@@ -132,16 +132,17 @@ fn changes_of_each_kind_are_counted_from_the_last_backup() {
 #[test]
 fn a_new_course_has_the_settings_of_the_last_but_other_seeds() {
     let page = Browser::default().open();
+    assert_eq!(next_course(&page, "new".to_owned()).query(), "own=new&l=&v=1");
     for (last, next) in [
-        ("l=raft&v=2", "l=&v=1"),
+        ("l=raft&v=2", "own=new&l=&v=1"),
         ("own=old&hide=1&py=raft&do=Friday&l=raft&title=A&lang=en&v=1", "own=new&hide=1&do=Friday&l=&lang=en&v=1"),
-        ("do=Monday&l=raft&v=1", "do=Monday&l=&v=1"),
+        ("do=Monday&l=raft&v=1", "own=new&do=Monday&l=&v=1"),
     ] {
         SavedLinks::courses(&page).hand_out(last);
         assert_eq!(next_course(&page, "new".to_owned()).query(), next);
     }
     SavedLinks::courses(&page).save_final("do=Pasted&l=locks&v=1");
-    assert_eq!(next_course(&page, "new".to_owned()).query(), "do=Monday&l=&v=1");
+    assert_eq!(next_course(&page, "new".to_owned()).query(), "own=new&do=Monday&l=&v=1");
 }
 
 #[test]

@@ -18,6 +18,8 @@ pub struct GradingInput {
     pub pasted: Option<String>,
     /// The columns that the teacher has chosen for names and IDs.
     pub columns: Columns,
+    /// The assignments of the course for which it was read. They decide what a program without a first line is for.
+    pub assignments: Vec<String>,
 }
 
 #[derive(Clone, Copy)]

@@ -110,10 +110,16 @@ impl Component for Grading {
         Self { given: given.unwrap_or_default(), graded, ..Self::default() }
     }
 
-    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
+    fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         if is_first {
             self.show_pasted();
+            self.follow_course(ctx);
         }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        self.follow_course(ctx);
+        true
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
@@ -209,6 +215,13 @@ impl Grading {
         }
     }
 
+    /// Reads the files again if they were read for a course with other assignments.
+    fn follow_course(&self, ctx: &Context<Self>) {
+        if !self.given.is_empty() && self.given.assignments != ctx.props().syllabus.assignments {
+            ctx.link().send_message(Msg::Added(self.given.clone()));
+        }
+    }
+
     /// The input with what the text field holds, so that no line in sight goes ungraded.
     fn with_text(&self, given: GradingInput) -> GradingInput {
         let text = self.pasted.cast::<HtmlTextAreaElement>().map(|field| field.value());
@@ -236,6 +249,7 @@ impl Grading {
         };
         (self.seeds, self.given) = (first..first + runs, given.clone());
         let (assignments, seeds) = (ctx.props().syllabus.assignments.clone(), self.seeds.clone());
+        self.given.assignments.clone_from(&assignments);
         self.round.set(self.round.get() + 1);
         self.runs = None;
         self.thread = None;

@@ -124,7 +124,13 @@ fn Card(props: &CardProps) -> Html {
     let chosen = use_state(|| None::<Candidate>);
     let open = &marks.open[props.index];
     let button = |role: &'static str, words: &str, answered: Answered| {
-        let onclick = props.on_answer.reform(move |_| answered.clone());
+        // After the first half of a double click, the next card is under the pointer.
+        let on_answer = props.on_answer.clone();
+        let onclick = move |event: MouseEvent| {
+            if event.detail() < 2 {
+                on_answer.emit(answered.clone());
+            }
+        };
         html! { <button type="button" class="btn" data-role={role} {onclick}>{ words.to_owned() }</button> }
     };
     let answer = |role, words: String, answer| button(role, &words, Answered::new(open, answer, &words));

@@ -15,7 +15,7 @@ use crate::ui::model::my_courses::document::read_course;
 use crate::ui::model::my_courses::links::SavedLinks;
 use crate::ui::model::my_courses::revision::Revision;
 use crate::ui::model::my_courses::{full, next_course};
-use crate::ui::model::teach::{NEW_MARK, View, names_course};
+use crate::ui::model::teach::{NEW_MARK, View, names_course, new_course_address};
 use yew::prelude::*;
 
 #[derive(Clone, Default)]
@@ -111,7 +111,12 @@ pub struct Editing {
 #[hook]
 pub fn use_editing() -> Editing {
     let course = use_state(|| {
-        let course = EditedCourse::read(&asked_query());
+        let mut course = EditedCourse::read(&asked_query());
+        if asked_query().starts_with(NEW_MARK) && course.trouble.is_none() && course.syllabus.key.is_none() {
+            course.syllabus.key = Some(new_key());
+            // A reload must not give it other seeds.
+            site_url::replace(&new_course_address(&course.syllabus.query()));
+        }
         let (links, query) = (SavedLinks::courses(documents()), course.syllabus.query());
         // A course that this browser did not make comes from a link that students may have too.
         let is_new = course.syllabus.is_empty() || asked_query().starts_with(NEW_MARK);

@@ -158,8 +158,8 @@ fn copying(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> Html {
         }
     };
     let own = lang.pick(
-        "Give each student their own seeds, which decide their runs and questions. A friend's link then does not count.",
-        "给每名学生各自的种子，他们的运行和题目由种子决定。这样，别人的链接就不能计分。",
+        "Give each student their own seeds, which decide their runs and questions. That stops copied links, but not copied moves.",
+        "给每名学生各自的种子，他们的运行和题目由种子决定。这能防止照抄链接，但不能防止照搬操作。",
     );
     html! {
         <fieldset data-role="copying">
@@ -167,8 +167,8 @@ fn copying(lang: Lang, syllabus: &Syllabus, set: &Callback<Syllabus>) -> Html {
             { check("own", syllabus.key.is_some(), own, |it| it.key = it.key.is_none().then(new_key)) }
             { check("hide", syllabus.hides_solutions, lang.pick("Hide the solutions in this course.", "在本课程中隐藏解答。"), |it| it.hides_solutions ^= true) }
             <p class="quiet">{ lang.pick(
-                "This site keeps no secret. A student can still look up a solution outside the course and repeat its moves, or ask a friend to use their ID. So keep the stakes low, and ask a few students to explain their own run.",
-                "本网站无法保密。学生仍然可以在课程之外查看解答并照着操作，或请别人用自己的学号代做。因此，这项作业的分值不宜过高，并建议抽几名学生讲解自己的运行。",
+                "This site keeps no secret. A student can still repeat the moves that a friend, a chatbot or a solution outside the course gives, or ask a friend to use their ID. So keep the stakes low, and ask a few students to explain their own run.",
+                "本网站无法保密。学生仍然可以照着同学、聊天机器人或课程之外的解答给出的步骤操作，或请别人用自己的学号代做。因此，这项作业的分值不宜过高，并建议抽几名学生讲解自己的运行。",
             ) }</p>
         </fieldset>
     }

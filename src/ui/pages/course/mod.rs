@@ -188,7 +188,10 @@ fn course_page(
                 <p class="beside__row">
                     { page_link(strings, Page::Tasks, &format!("?{query}")) }
                     if site_url::packed_course().is_none() {
-                        <a class="btn btn--quiet" href={format!("#/teach?{query}")}>{ lab.course_change }</a>
+                        // The teacher's pages lead to the guides, which have the solutions.
+                        if SavedLinks::courses(documents()).all().any(|link| link.query == query) {
+                            <a class="btn btn--quiet" href={format!("#/teach?{query}")}>{ lab.course_change }</a>
+                        }
                         { present_link(syllabus, "btn btn--quiet", lang) }
                     }
                 </p>

@@ -2,8 +2,10 @@
 
 use crate::i18n::{Lang, say};
 use crate::strings::{LabStrings, Strings};
+use crate::ui::browser::documents::documents;
 use crate::ui::browser::focus::focus_on;
 use crate::ui::browser::{enrolment, site_url};
+use crate::ui::model::program_draft::change_student;
 use crate::ui::site::hand_in::{name, name_field};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -20,7 +22,7 @@ pub struct Props {
 pub fn Identity(props: &Props) -> Html {
     let (lang, field) = (props.lang, use_node_ref());
     let draw = use_force_update();
-    let label = lang.pick("Your student ID", "你的学号");
+    let label = Strings::of(lang).more().your_id;
     let is_changing = use_state(|| false);
     use_effect_with(*is_changing, |is_changing| {
         if *is_changing {
@@ -44,16 +46,19 @@ pub fn Identity(props: &Props) -> Html {
         let field = field.clone();
         props.on_id.reform(move |event: SubmitEvent| {
             event.prevent_default();
-            let typed = field.cast::<HtmlInputElement>().map(|it| it.value());
-            enrolment::set_id(&typed.unwrap_or_default());
+            let typed = field.cast::<HtmlInputElement>().map(|it| it.value()).unwrap_or_default();
+            if let Some(earlier) = enrolment::id() {
+                change_student(documents(), &earlier, &typed);
+            }
+            enrolment::set_id(&typed);
             is_changing.set(false);
         })
     };
     let help = match &given {
         Some(id) => say!(
             lang,
-            "What you have solved counts only for the ID {id}. With another ID you must solve it again. Nothing is deleted: enter {id} again to get it back. If you only mistyped your ID, you can instead keep it, hand in, and tell your teacher.",
-            "你已完成的任务只对学号 {id} 有效。换成别的学号后需要重做。记录不会被删除：再次输入 {id} 即可找回。如果只是填错了学号，也可以保留它，照常提交，并告诉老师。"
+            "What you have solved counts only for the ID {id}. With another ID you must solve it again, and your drafts in Python are put away. Nothing is deleted: enter {id} again to get it all back. If you only mistyped your ID, you can instead keep it, hand in, and tell your teacher.",
+            "你已完成的任务只对学号 {id} 有效。换成别的学号后需要重做，Python 草稿也会被收起。记录不会被删除：再次输入 {id} 即可找回。如果只是填错了学号，也可以保留它，照常提交，并告诉老师。"
         ),
         None => say!(
             lang,

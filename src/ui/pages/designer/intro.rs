@@ -4,7 +4,8 @@ use super::address::wording_of;
 use super::words;
 use crate::i18n::Lang;
 use crate::ui::model::design::editor::Editor;
-use crate::ui::site::progress::frame_warning;
+use crate::ui::model::route::DESIGN;
+use crate::ui::site::progress::{course_offer, frame_warning};
 use yew::prelude::*;
 
 pub fn intro(editor: &Editor, lang: Lang) -> Html {
@@ -16,6 +17,7 @@ pub fn intro(editor: &Editor, lang: Lang) -> Html {
             <p class="designer__level">{ words::level_name(editor.level, lang) }</p>
             <h1 tabindex="-1">{ or(teachers.title, title) }</h1>
             { frame_warning("notice", lang) }
+            { editor.level.task().and_then(|task| course_offer(DESIGN, &task, lang)) }
             if let Some(brief) = editor.level.brief() {
                 // Once the work has begun, the scorecard and the drawing need the room.
                 <details key={editor.level.name()} class="designer__brief" open={!editor.can_undo()}>

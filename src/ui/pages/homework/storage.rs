@@ -15,8 +15,9 @@ use crate::session::LinkError;
 use crate::ui::browser::chunks::{self, Chunk};
 use crate::ui::browser::deferred::{Slice, next_task};
 use crate::ui::browser::{enrolment, storage};
-use crate::ui::site::hand_in::{name, set_name};
+use crate::ui::site::hand_in::{id, name, set_id, set_name};
 use crate::ui::site::map::LAST_COURSE;
+use crate::ui::site::passed;
 use crate::ui::site::progress::{keep, solved_before};
 
 /// The keys of the settings, which say nothing of a reader's work.
@@ -103,11 +104,11 @@ pub async fn take(file: &Homework) -> ImportCounts {
         counts.added += added;
     }
     if name().is_empty() {
-        set_name(match enrolment::own() {
-            // In such a course the file's name field ends with the student's ID, which is removed.
-            Some(_) => unsigned(&file.name).0,
-            None => &file.name,
-        });
+        let (name, signed_id) = unsigned(&file.name);
+        set_name(name);
+        if let Some(signed_id) = signed_id.filter(|_| id().is_empty()) {
+            set_id(signed_id);
+        }
     }
     counts
 }
@@ -159,7 +160,7 @@ async fn solves(entry: &Entry, solved: &Solved) -> bool {
     }
 }
 
-/// Copies the tasks that were solved while the course had other seeds, since progress is stored by seeds.
+/// Copies the tasks and programs that were solved while the course had other seeds, since progress is stored by seeds.
 pub fn adopt_earlier_progress(syllabus: &Syllabus) {
     let Some(earlier_key) = &syllabus.earlier.key else { return };
     for Chosen { lesson, .. } in &syllabus.course.lessons {
@@ -167,6 +168,12 @@ pub fn adopt_earlier_progress(syllabus: &Syllabus) {
         let mut solved = solved_before(lesson);
         if merge(&mut solved, &read_kept(&earlier.unwrap_or_default())) > 0 {
             keep(lesson, &solved);
+        }
+    }
+    if let Some(earlier_id) = earlier_key.as_deref().and_then(enrolment::id_for).filter(|_| syllabus.key.is_none()) {
+        syllabus.assignments.iter().for_each(|assignment| passed::adopt(assignment, &earlier_id));
+        if id().is_empty() {
+            set_id(&earlier_id);
         }
     }
 }

@@ -11,6 +11,7 @@ use super::following::Following;
 use super::run_stage::{Moment, Start, first_broken};
 use super::work::Done;
 use super::worker_pool::{Check, NoThread, WorkerPool};
+use crate::homework::code::signed_source;
 use crate::i18n::{Lang, Text, say};
 use crate::session::script::INPUTS_MAX;
 use crate::session::{EventKind, EventRow, Session};
@@ -24,6 +25,7 @@ use crate::ui::browser::{python, storage, texts};
 use crate::ui::model::program_draft::ProgramDraft;
 use crate::ui::model::route::LessonRoute;
 use crate::ui::model::run::{OpenedRun, cell};
+use crate::ui::site::hand_in::signed_name;
 use crate::ui::site::passed;
 use ::python::Python;
 use std::rc::Rc;
@@ -77,9 +79,16 @@ pub enum Msg {
     /// The pane below the stage takes the stage's room, or gives it back.
     Tall(bool),
     Search,
-    /// Opens the dialog, once its styles are there.
+    /// Opens a dialog, once its styles are there.
+    Open(Asking),
+    Show(Option<Asking>),
+}
+
+/// A dialog that asks for the student's name and ID.
+#[derive(Copy, Clone, PartialEq, Eq)]
+pub enum Asking {
     HandIn,
-    HandingIn(bool),
+    Save,
 }
 
 /// What the page says of the program.
@@ -131,7 +140,7 @@ pub struct Controller {
     pub following: Following,
     /// How often the editor's search was asked for.
     pub searches: u32,
-    pub is_handing_in: bool,
+    pub dialog: Option<Asking>,
     pub failure: Option<LastFailure>,
     /// The costs that the last check measured.
     pub costs: Rc<[u32]>,
@@ -179,7 +188,7 @@ impl Component for Controller {
             moment: Moment::default(),
             following: Following::new(ctx),
             searches: 0,
-            is_handing_in: false,
+            dialog: None,
             failure: None,
             costs: Rc::default(),
             is_plain: storage::get(PLAIN_KEY).as_deref() == Some("true"),
@@ -226,12 +235,12 @@ impl Component for Controller {
             Msg::Why => self.why(),
             Msg::Tall(is_tall) => self.following.is_tall = is_tall,
             Msg::Search => self.searches += 1,
-            Msg::HandIn => ctx.link().send_future(async {
+            Msg::Open(dialog) => ctx.link().send_future(async move {
                 // Without its styles, the dialog still works.
                 let _ = Chunk::Tools.fetch().await;
-                Msg::HandingIn(true)
+                Msg::Show(Some(dialog))
             }),
-            Msg::HandingIn(is_open) => self.is_handing_in = is_open,
+            Msg::Show(dialog) => self.dialog = dialog,
         }
         // On a phone the stage lies below the editor.
         if let Some(verdict) = self.verdict.cast::<Element>().filter(|_| starts_run) {
@@ -352,14 +361,11 @@ impl Controller {
         self.renumber();
     }
 
-    fn save(&self, assignment: &Assignment) {
-        // The grader reads the assignment from this line.
-        let head = format!("# netsplit: {}\n", assignment.id);
-        let source = self.source();
-        download::save(
-            &format!("{}.py", assignment.id),
-            &format!("{head}{}", source.strip_prefix(&head).unwrap_or(source)),
-        );
+    fn save(&mut self, assignment: &Assignment) {
+        // The program of a link may be somebody else's.
+        let student = if self.linked_program.is_none() { signed_name() } else { String::new() };
+        download::save(&format!("{}.py", assignment.id), &signed_source(assignment.id, &student, self.source()));
+        self.dialog = None;
     }
 
     fn check(&mut self) {

@@ -1,7 +1,7 @@
 //! The band above the stage, which says how the program is doing.
 
 use super::address;
-use super::controller::{Controller, Msg, Status};
+use super::controller::{Asking, Controller, Msg, Status};
 use super::debugger::{Attention, Visit};
 use super::view::button;
 use super::worker_pool::Check;
@@ -59,7 +59,7 @@ impl Controller {
         html! {
             <div class="workshop__acts">
                 if has_passed && self.linked_program.is_none() && !self.is_pass_lost {
-                    { button(ctx, "btn btn--primary", "hand-in", lang.pick("Hand in", "提交"), || Msg::HandIn) }
+                    { button(ctx, "btn btn--primary", "hand-in", lang.pick("Hand in", "提交"), || Msg::Open(Asking::HandIn)) }
                 }
                 if line.is_some() {
                     <button type="button" class="btn" data-role="to-error" onclick={to_line}>{ lang.pick("To the line", "转到该行") }</button>

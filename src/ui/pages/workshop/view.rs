@@ -1,20 +1,22 @@
 //! How the page of an assignment is composed.
 
 use super::brief::Brief;
-use super::controller::{Controller, Msg, Status};
+use super::controller::{Asking, Controller, Msg, Status};
 use super::debugger::DebugContext;
 use super::editor::Editor;
 use super::run_stage::RunStage;
 use super::{TITLE, address};
 use crate::i18n::{Lang, say};
+use crate::strings::Strings;
 use crate::ui::browser::documents::documents;
 use crate::ui::browser::python;
 use crate::ui::inspector::state::Footnote;
 use crate::ui::lesson_page::LessonPage;
-use crate::ui::site::hand_in::{HandIn, Run, run_address};
+use crate::ui::site::hand_in::{HandIn, Run, name, name_field, run_address};
 use crate::ui::site::passed;
 use crate::ui::site::progress::frame_warning;
 use crate::ui::site::shell::Shell;
+use crate::ui::widgets::dialog::Dialog;
 use crate::ui::widgets::icons::{Sign, icon};
 use workshop::{LISTED, Listed};
 use yew::prelude::*;
@@ -69,7 +71,10 @@ impl Controller {
                     { code }
                 </div>
                 <div class="workshop__run">{ self.verdict(ctx) }<div class="workshop__play">{ for stage }</div></div>
-                if self.is_handing_in { { hand_in(ctx) } }
+                { self.dialog.map(|dialog| match dialog {
+                    Asking::HandIn => hand_in(ctx),
+                    Asking::Save => save_dialog(ctx),
+                }) }
             </Shell>
         }
     }
@@ -143,6 +148,7 @@ impl Controller {
     /// The page's own part of the bar's menu.
     fn menu(&self, ctx: &Context<Self>) -> Html {
         let (assignment, lang) = (ctx.props().assignment, ctx.props().lang);
+        let is_own = self.linked_program.is_none();
         let earlier = (1..).zip(self.draft.earlier(documents())).map(|(place, source): (u32, String)| {
             let lines = source.lines().count();
             let words = say!(lang, "Earlier draft {place} ({lines} lines)", "较早的草稿 {place}（{lines} 行）");
@@ -156,7 +162,7 @@ impl Controller {
         });
         html! {
             <>
-                { button(ctx, "btn btn--quiet", "save", save_words(lang), || Msg::Save) }
+                { button(ctx, "btn btn--quiet", "save", save_words(lang), move || if is_own { Msg::Open(Asking::Save) } else { Msg::Save }) }
                 <a class="btn btn--quiet" href={python::file("netsplit.pyi")} download="netsplit.pyi">
                     { lang.pick("Types for your own editor", "供你自己的编辑器使用的类型文件") }
                 </a>
@@ -179,7 +185,19 @@ fn hand_in(ctx: &Context<Controller>) -> Html {
         task: task.to_owned(),
         address: run_address(workshop::ID, &link),
     });
-    html! { <HandIn runs={Vec::from_iter(run)} on_close={ctx.link().callback(|()| Msg::HandingIn(false))} /> }
+    html! { <HandIn runs={Vec::from_iter(run)} on_close={ctx.link().callback(|()| Msg::Show(None))} /> }
+}
+
+/// The dialog that asks whose the file is.
+fn save_dialog(ctx: &Context<Controller>) -> Html {
+    let lang = ctx.props().lang;
+    let on_name = ctx.link().callback(|()| Msg::Show(Some(Asking::Save)));
+    html! {
+        <Dialog title={save_words(lang)} on_close={ctx.link().callback(|()| Msg::Show(None))}>
+            { name_field(Strings::of(lang), "help-save", &name(), &on_name) }
+            <p>{ button(ctx, "btn btn--primary", "save-program", lang.pick("Save", "保存"), || Msg::Save) }</p>
+        </Dialog>
+    }
 }
 
 fn save_words(lang: Lang) -> &'static str {
