@@ -25,6 +25,21 @@ fn a_value_that_students_share_gives_nobody_anothers_grade() {
 }
 
 #[test]
+fn only_a_value_that_identifies_makes_two_rows_one_students() {
+    for rows in ["Li Wei,,t@example.edu,\nWei Li,,t@example.edu,", "Li Wei,NA,,\nLi Wei,NA,,", "Li Wei,0,,\nLi Wei,0,,"]
+    {
+        let book = format!("Name,Student ID,Tutor,HW\n{rows}\nNora,5200418,,\n");
+        filled("namesake-rows", line("Li Wei"), &book, &[]).assert_stops("fits several students");
+    }
+    let twice = "Name,Student ID,Remark,HW\nNora,5200418,dropped,\nNora,5200418,back,\nOmar,5200771,,\nKit,5200902,,\n";
+    filled("namesake-rows", line("Nora"), twice, &[]).column(4, "10.00|10.00||");
+    let roster = csv_file("advisors-roster", "Name,Advisor,Group\nKit Lau,t@example.edu,Red\n");
+    let book = "Name,Advisor,HW\nNora Vance,t@example.edu,\n";
+    filled("advisors-book", zip_of(&[("Red/a.txt", "@1")]), book, &["--roster", &roster])
+        .assert_stops("names speak against");
+}
+
+#[test]
 fn two_lists_are_not_joined_by_row_numbers_or_against_their_names() {
     let roster = csv_file("numbered-roster", "ID,Name,Group\n1,Nora Vance,Red\n2,Omar Reyes,Red\n3,Kit Lau,Blue\n");
     let book = "ID,Name,HW\n1,Kit Lau,\n2,Omar Reyes,\n3,Nora Vance,\n";
@@ -45,10 +60,15 @@ fn a_list_that_cannot_be_read_row_by_row_is_refused_with_its_place() {
     for (list, why) in [
         (
             "Week 1\nStudent ID,Name,Student ID,Name\n5200418,Nora,5200902,Kit",
-            "line 2 repeats the title \"Student ID\"",
+            "line 2 has names or IDs twice, as under \"Student ID\"",
         ),
-        ("Name 1,Name 2\nNora,Kit", "line 1 repeats the title \"Name 2\""),
-        ("<table><tr><td>Name<td>Name<tr><td>Nora<td>Kit</table>", "the header repeats the title \"Name\""),
+        ("Name,Student ID,Student name,Student number\nNora,5200418,Kit,5200902", "line 1 has names or IDs twice"),
+        ("Name,ID,Note\nNora,5200418,\"\nKit,5200902,\"\n", "line 2 begins with a quote"),
+        ("Name 1,Name 2\nNora,Kit", "line 1 has names or IDs twice, as under \"Name 2\""),
+        (
+            "<table><tr><td>Name<td>Name<tr><td>Nora<td>Kit</table>",
+            "the header has names or IDs twice, as under \"Name\"",
+        ),
         ("Name,ID\r\nNora,5200418\r\n\"Bo,5200419\r\nKit,5200902\r\n", "line 3 begins with a quote"),
         ("Name,ID\n\"Nora,5200418\n\"Lau, Kit\",5200902\n", "line 2 begins with a quote"),
         ("Name,ID\n\"Nora,5200418\nKit\",5200902\n", "line 2 begins with a quote"),
@@ -72,6 +92,7 @@ fn lines_above_the_header_and_words_below_it_are_no_titles() {
     for list in [
         "Group,Tuesday\nStudent ID,Name\n5200418,Nora\n5200771,Omar",
         "Email,office@example.edu\nMatr.,Name\n5200418,Nora\n5200771,Omar",
+        "课程,网络,工号,10023,姓名,王老师\n学号,姓名\n5200418,Nora\n5200771,Omar",
         "Name,Networks\nName,Matr.\nNora,5200418\nOmar,5200771",
         "Name,Role,Kind,Matr.\nNora,Student,Group,5200418\nOmar,Student,Group,5200771",
         "Name,姓名,ID\n\"Nora\" ,诺拉,5200418\nOmar,奥马尔,5200771",

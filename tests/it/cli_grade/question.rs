@@ -142,6 +142,7 @@ fn a_design_that_everybody_has_after_the_same_sentence_is_asked_about() {
     let class = |cell: &str| String::from_iter(["Ada", "Bo", "Cy"].map(|name| format!("{name},s1{name},{cell}\n")));
     let table = |cell| designs(&format!("Name,Student ID,Design\n{}", class(cell)));
     table("Win level 1. A link looks like this: #1 I could not do it").assert_stops(UNCLEAR);
+    table("Here is an example. Link: #1").assert_stops(UNCLEAR);
     table("#1").totals("Ada 1; Bo 1; Cy 1");
     let files = download("Win level 1. A link looks like this: #\nI could not do it", &[FIRST; 4], text);
     Printed::grade(&["-", "--course", "l=design:level-1&v=1", "--marks"], &files).assert_stops(UNCLEAR);

@@ -49,6 +49,8 @@ fn what_could_raise_a_mark_withholds_it_until_the_teacher_does_without() {
             "exactly-once.py: skipped: this part of the mail cannot be decoded",
         ),
         ("1.eml", &attachment("x-uuencode", "begin 644 a"), "exactly-once.py: skipped: this part"),
+        ("1.eml", &attachment("base64", "cGFz").replace("--b--", ""), "exactly-once.py: skipped: this part"),
+        ("form.csv", "Name,Email,Run,Upload\nNora Vance,nvance@example.edu,@1,node.py", "the attachment node.py"),
         ("1.eml", &mail(picture), "run.gif: skipped: it is a picture"),
         ("1.eml", &mail(&format!("\n{PASTED}")), "1.eml: skipped: a Python program"),
         ("Nora Vance_1_assignsubmission_onlinetext/a.html", &html, "a.html: skipped: a Python program"),
@@ -85,7 +87,8 @@ fn a_file_is_the_students_whom_its_path_names_or_who_has_work_beside_it() {
 fn a_logo_and_what_cannot_raise_a_mark_withhold_nothing() {
     let logo = "Content-Type: image/gif; name=logo.gif\nContent-ID: <a>\n\nGIF89a\0";
     let signature = "Content-Type: application/pkcs7-signature; name=smime.p7s\n\n0\0";
-    for part in [logo, signature] {
+    let shown = "Content-Type: text/html\n\n<img src=cid:a1>\n--b\nContent-Type: image/gif; name=1.gif\nContent-ID: <a1>\n\nGIF89a\0";
+    for part in [logo, signature, shown] {
         graded("logo", &[("1.eml", &mail(part))], &[]).totals("Nora Vance 1; Omar Reyes 1");
     }
     let full = [("Nora_1_assignsubmission_a.txt", "@1"), ("Nora_1_assignsubmission_a.pdf", "%PDF-1.7")];

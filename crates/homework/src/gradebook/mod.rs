@@ -6,13 +6,15 @@ mod sheet;
 #[cfg(test)]
 mod tests;
 
+use crate::intake::rows::ENDS;
 pub use crate::marks::scale::Scale;
 
 use crate::hand_in::columns::{Column, column, is_like_name, is_rounded, numbered, rounded_words};
+use crate::hand_in::names::contradict;
 use crate::hand_in::{Doubt, Pile};
 use crate::identity::given::Given;
 use crate::identity::joining;
-use crate::identity::listed::{self, Listed};
+use crate::identity::listed::{self, IdCell, Listed};
 use crate::intake::class_list::{self, has_id};
 use crate::marks::{Marks, Rules};
 use crate::replay::check::Checked;
@@ -110,15 +112,36 @@ impl Gradebook {
         )
     }
 
-    /// A title of names or IDs that the header has twice, as in a list of two halves. "Name 1" and "Name 2" are one.
-    fn repeated_title(&self) -> Option<&String> {
+    /// A title that shows a second student in each row, as in a list of two halves: one of names or IDs that the header
+    /// has twice, or that of a second ID of one kind beside a second name. "Name 1" and "Name 2" are one title.
+    fn second_students_title(&self, kinds: &[Option<Column>]) -> Option<&String> {
         let key = |title: &String| {
             let unnumbered = title.trim_end_matches(|it: char| !it.is_alphabetic());
             let title = if column(unnumbered).is_some_and(Column::is_name) { unnumbered } else { title };
-            column(title).is_some_and(Column::is_of_students).then(|| title.to_lowercase())
+            column(title).is_some_and(Column::is_of_students).then(|| title.to_lowercase().replace(' ', ""))
+        };
+        let has_two_names = kinds.iter().filter(|kind| **kind == Some(Column::Name)).count() > 1;
+        let is_partners = |at: usize| {
+            has_two_names
+                && kinds[at] == Some(Column::Id)
+                && listed::has_partners_ids(&self.sheet.records[self.header + 1..], at, kinds)
         };
         let mut seen = BTreeSet::new();
-        self.columns().iter().find(|title| self.has_titles && key(title).is_some_and(|key| !seen.insert(key)))
+        let mut titles = self.columns().iter().enumerate().filter(|_| self.has_titles);
+        Some(titles.find(|(at, title)| key(title).is_some_and(|key| !seen.insert(key)) || is_partners(*at))?.1)
+    }
+
+    /// Whether a cell of a student's row holds further rows, as after two stray quotes.
+    fn holds_rows(&self, student: &Listed) -> bool {
+        let separator = self.sheet.separator;
+        let is_wide = |text: &str| text.matches(separator).count() + 1 >= self.columns().len();
+        let is_others = |line: &str| {
+            let differs =
+                |own: &IdCell| line.split(separator).nth(own.column).is_some_and(|id| contradict(id, &own.id));
+            is_wide(line) && student.id_cells.iter().any(differs)
+        };
+        student.ids.iter().chain([&student.name]).any(|cell| cell.contains(ENDS) && is_wide(cell))
+            || self.sheet.lines_of(student.record).skip(1).any(is_others)
     }
 
     fn parse(bytes: &[u8], is_roster: bool, lang: Lang) -> Result<Self, String> {
@@ -158,21 +181,17 @@ impl Gradebook {
         let has_titles = header_row.is_some() || !is_roster || !records.first().is_some_and(is_student);
         let header = header_row.unwrap_or(0);
         let book = Self { header, has_titles, is_roster, sheet, students: Vec::new(), rosters: Vec::new() };
-        let students = book.read_students(&Given::default()).students;
-        if let Some(title) = book.repeated_title() {
+        let listed::Reading { students, kinds } = book.read_students(&Given::default());
+        if let Some(title) = book.second_students_title(&kinds) {
             let line = book.sheet.line_of(header);
             let place = if is_csv { say!(lang, " in line {line}", "（第 {line} 行）") } else { String::new() };
             return Err(say!(
                 lang,
-                "the header{place} repeats the title {title:?}, so a row may hold two students; give each student a row, and each column its own title",
-                "表头{place}中的列名 {title:?} 重复了，一行里可能有两名学生；请让每名学生各占一行，每一列各用一个列名"
+                "the header{place} has names or IDs twice, as under {title:?}, so a row may hold two students; give each student a row, and each column its own title",
+                "表头{place}中的姓名或标识出现了两次（例如 {title:?} 列），一行里可能有两名学生；请让每名学生各占一行，每一列各用一个列名"
             ));
         }
-        // Two stray quotes make one cell of the rows between them.
-        let holds_rows = |cell: &String| {
-            cell.contains(['\n', '\r']) && cell.matches(book.sheet.separator).count() + 1 >= book.columns().len()
-        };
-        if let Some(student) = students.iter().find(|it| it.ids.iter().chain([&it.name]).any(holds_rows)) {
+        if let Some(student) = students.iter().find(|it| book.holds_rows(it)) {
             return Err(open_quote_words(book.sheet.line_of(student.record), lang));
         }
         if students.is_empty() {

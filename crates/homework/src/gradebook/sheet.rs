@@ -70,6 +70,12 @@ impl Sheet {
         self.line_at(self.starts[record])
     }
 
+    /// The lines in which a record is written, up to the next record.
+    pub fn lines_of(&self, record: usize) -> impl Iterator<Item = &str> {
+        let end = self.starts.get(record + 1).copied().unwrap_or(self.text.len());
+        self.text[self.starts[record]..end].split(ENDS)
+    }
+
     fn line_at(&self, offset: usize) -> usize {
         self.text[..offset].replace("\r\n", "\n").split(ENDS).count()
     }

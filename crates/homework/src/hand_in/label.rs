@@ -34,14 +34,15 @@ pub struct Label {
     /// Whether the link ends a `name,task,link` line, as the button *Hand in* writes it. `words` then ends with that
     /// name.
     pub is_signed: bool,
-    /// Whether it stands in a table's column, and its cell has no sentence before it.
     pub is_in_column: bool,
+    /// Whether the line or cell that gives the words says more than that an answer follows.
+    pub follows_sentence: bool,
 }
 
 impl Label {
     /// This label, for a link in a table's column with the given title.
     pub(crate) fn in_column(self, title: &str) -> Self {
-        Self { words: join_with_space(&phrase(title), &self.words), is_in_column: self.is_plain(), ..self }
+        Self { words: join_with_space(&phrase(title), &self.words), is_in_column: true, ..self }
     }
 
     /// Whether the words call the link a model answer.
@@ -57,8 +58,12 @@ impl Label {
 
     /// Whether there are no words but those that stand before any student's answer.
     pub fn is_plain(&self) -> bool {
-        self.words.split_whitespace().all(|word| PLAIN.split('|').any(|plain| plain == word))
+        are_plain(&self.words)
     }
+}
+
+fn are_plain(words: &str) -> bool {
+    words.split_whitespace().all(|word| PLAIN.split('|').any(|plain| plain == word))
 }
 
 /// Follows a text from its start, and gives each link its label.
@@ -66,6 +71,7 @@ impl Label {
 pub struct Labeller {
     phrase: String,
     links: u32,
+    is_sentence: bool,
 }
 
 impl Labeller {
@@ -73,13 +79,14 @@ impl Labeller {
     pub fn read(&mut self, text: &str) {
         let phrase = phrase(text);
         if !phrase.is_empty() {
-            *self = Self { phrase, links: 0 };
+            *self = Self { phrase, links: 0, is_sentence: !are_plain(&normalised_tail(text)) };
         }
     }
 
     /// The label of the link that comes next.
     pub fn of_link(&mut self) -> Label {
-        let label = Label { words: self.phrase.clone(), links_before: self.links, ..Label::default() };
+        let (words, follows_sentence) = (self.phrase.clone(), self.is_sentence);
+        let label = Label { words, links_before: self.links, follows_sentence, ..Label::default() };
         self.links += 1;
         label
     }
@@ -87,7 +94,7 @@ impl Labeller {
     /// The label of a line with a name, a task and a link. Several such lines stand under one heading.
     pub(crate) fn of_signed_line(&self, name: &str) -> Label {
         let words = join_with_space(&self.phrase, &normalised_tail(name));
-        Label { words, links_before: self.links, is_signed: true, is_in_column: false }
+        Label { words, links_before: self.links, is_signed: true, ..Label::default() }
     }
 }
 

@@ -10,7 +10,10 @@ use crate::hand_in::columns::is_placeholder;
 use crate::hand_in::names::{contradict, id_key, words_of};
 use crate::hand_in::{Doubt, Remedy};
 use engine::i18n::{Lang, say};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// An ID with fewer digits may be a login.
+const NUMBER_DIGITS_MIN: usize = 5;
 
 /// A column, and what all spellings of a value in it share.
 type Key = (usize, String);
@@ -19,35 +22,55 @@ fn key(cell: &IdCell) -> Key {
     (cell.column, id_key(&cell.id))
 }
 
-/// Whether the rows have one name, but for further words.
+/// Whether the rows have one name, but for further words. "Li, Wei" is "Wei Li", but "Li Wei" may be somebody else.
 fn have_one_name(rows: &[&Listed]) -> bool {
-    let mut names = Vec::from_iter(rows.iter().map(|row| words_of(&row.name)));
+    let words = |row: &&Listed| Vec::from_iter(row.name.rsplit(',').flat_map(words_of));
+    let mut names = Vec::from_iter(rows.iter().map(words));
     names.sort_by_key(Vec::len);
-    let is_within = |[few, many]: &[Vec<String>; 2]| {
-        few.is_empty() == many.is_empty() && few.iter().all(|word| many.contains(word))
-    };
-    names.array_windows().all(is_within)
+    names.array_windows().all(|[few, many]| {
+        let mut rest = many.iter();
+        few.is_empty() == many.is_empty() && few.iter().all(|word| rest.any(|other| other == word))
+    })
 }
 
-/// Whether no column gives the rows two IDs. A word that no other row has under an unknown title may be a login.
-fn have_same_ids(rows: &[&Listed]) -> bool {
-    let (mut ids, mut logins) = (BTreeMap::new(), BTreeMap::new());
-    let is_like_login = |cell: &str| cell.starts_with(|it: char| it.is_ascii_alphabetic()) && !cell.contains(' ');
-    let mut unique_cells = rows.iter().flat_map(|row| &row.unique_cells).filter(|(_, cell)| is_like_login(cell));
+/// Whether no column gives the rows two IDs, or two words under one of the titles that may be those of `logins`.
+fn have_same_ids(rows: &[&Listed], logins: &BTreeSet<String>) -> bool {
+    let (mut ids, mut titles) = (BTreeMap::new(), BTreeSet::new());
+    let mut unique_cells = rows.iter().flat_map(|row| &row.unique_cells).filter(|(title, _)| logins.contains(title));
     rows.iter().flat_map(|row| &row.id_cells).map(key).all(|(at, id)| *ids.entry(at).or_insert(id.clone()) == id)
-        && unique_cells.all(|(title, cell)| logins.insert(title, cell).is_none())
+        && unique_cells.all(|(title, _)| titles.insert(title))
 }
 
-/// Moves each value whose rows are not one student's, by this test, to [`Listed::shared_ids`].
-fn set_shared_aside(rows: &mut [Listed], are_one_students: fn(&[&Listed]) -> bool) {
+/// The unknown titles under which most rows have a word that no other has.
+fn titles_of_logins(rows: &[Listed]) -> BTreeSet<String> {
+    let is_like_login = |cell: &str| cell.starts_with(|it: char| it.is_ascii_alphabetic()) && !cell.contains(' ');
+    let mut counts = BTreeMap::<&String, usize>::new();
+    for (title, _) in rows.iter().flat_map(|row| &row.unique_cells).filter(|(_, cell)| is_like_login(cell)) {
+        *counts.entry(title).or_default() += 1;
+    }
+    counts.into_iter().filter(|(_, count)| count * 3 > rows.len() * 2).map(|(title, _)| title.clone()).collect()
+}
+
+/// Keeps only the values that `identify`. The others become [`Listed::shared_ids`], unless they are placeholders.
+fn keep_identifying(rows: &mut [Listed], identify: impl Fn(&[&Listed]) -> bool) {
     let mut holders = BTreeMap::<Key, Vec<&Listed>>::new();
     for row in rows.iter() {
         row.id_cells.iter().for_each(|cell| holders.entry(key(cell)).or_default().push(row));
     }
-    let identifies = BTreeMap::from_iter(holders.into_iter().map(|(key, all)| (key, are_one_students(&all))));
+    // In a column of student numbers, "pending" and "0" are placeholders too.
+    let mut excess_of_numbers = BTreeMap::<usize, isize>::new();
+    for (column, id) in holders.keys() {
+        let is_number = id.matches(char::is_numeric).count() >= NUMBER_DIGITS_MIN;
+        *excess_of_numbers.entry(*column).or_default() += if is_number { 1 } else { -1 };
+    }
+    let is_blank = |cell: &IdCell| {
+        let lacks_number = !cell.id.contains(|it| matches!(it, '1'..='9' | '@'));
+        is_placeholder(&cell.id) || lacks_number && excess_of_numbers[&cell.column] >= 0
+    };
+    let identifies = BTreeMap::from_iter(holders.into_iter().map(|(key, all)| (key, identify(&all))));
     for row in rows {
-        let shared = row.id_cells.extract_if(.., |cell| is_placeholder(&cell.id) || !identifies[&key(cell)]);
-        row.shared_ids.extend(shared.map(|cell| cell.id).filter(|id| !is_placeholder(id)));
+        row.id_cells.retain(|cell| !is_blank(cell));
+        row.shared_ids.extend(row.id_cells.extract_if(.., |cell| !identifies[&key(cell)]).map(|cell| cell.id));
         let is_kept = |id: &String| row.id_cells.iter().any(|cell| cell.id == *id);
         row.ids.retain(is_kept);
         row.number.take_if(|number| !is_kept(number));
@@ -57,8 +80,9 @@ fn set_shared_aside(rows: &mut [Listed], are_one_students: fn(&[&Listed]) -> boo
 /// Each student once. A list may have a row for each of a student's sections.
 pub(crate) fn without_repeats(mut rows: Vec<Listed>) -> Vec<Listed> {
     // Names go first, so that the tutors of two sections do not make two students of one.
-    set_shared_aside(&mut rows, have_one_name);
-    set_shared_aside(&mut rows, have_same_ids);
+    keep_identifying(&mut rows, have_one_name);
+    let logins = titles_of_logins(&rows);
+    keep_identifying(&mut rows, |rows| have_same_ids(rows, &logins));
     let (mut students, mut index_by_key) = (Vec::<Listed>::new(), BTreeMap::new());
     for row in rows {
         let known = row.id_cells.iter().find_map(|cell| index_by_key.get(&key(cell)).copied());
@@ -91,12 +115,14 @@ pub(crate) fn enrich(students: &mut [Listed], roster: &[Listed], lang: Lang) -> 
     }
     let with_ids = |own: &Listed| own.ids.iter().filter_map(|id| index.get(&id_key(id))).flatten().copied().collect();
     let (by_id, by_name): (Vec<Rows>, _) = (students.iter().map(with_ids).collect(), namesakes(students, roster));
-    if let Some((own, row)) = contradiction(&by_id, &by_name) {
+    let mut pairs = by_id.iter().enumerate().filter_map(|(own, rows)| Some((own, *rows.first()?)));
+    let strangers = pairs.find(|(own, row)| share_only_an_address(&students[*own], &roster[*row]));
+    if let Some((own, row)) = contradiction(&by_id, &by_name).or(strangers) {
         let (own, other) = (students[own].full_name(), roster[row].full_name());
         let words = say!(
             lang,
-            "an ID of {own} in the gradebook is that of {other} in the roster, but another row fits better; correct the list that is wrong, or do without the roster",
-            "成绩册中 {own} 的一个标识在名单中属于 {other}，而另有一行更相符；请改正有误的那份表，或不使用名单"
+            "an ID of {own} in the gradebook is that of {other} in the roster, but the names speak against that; correct the list that is wrong, or do without the roster",
+            "成绩册中 {own} 的一个标识在名单中属于 {other}，而姓名与此不符；请改正有误的那份表，或不使用名单"
         );
         return Some(Doubt::new(&words, Remedy::OtherFile));
     }
@@ -115,6 +141,14 @@ pub(crate) fn enrich(students: &mut [Listed], roster: &[Listed], lang: Lang) -> 
         }
     }
     None
+}
+
+/// Whether two rows have unlike names in Latin letters, and no ID in common but an address, which may be an advisor's.
+fn share_only_an_address(one: &Listed, other: &Listed) -> bool {
+    let [own, others] = [one, other].map(|row| words_of(&row.name));
+    let are_comparable = own.len() > 1 && others.len() > 1 && own.iter().chain(&others).all(|word| word.is_ascii());
+    let has_id = |id: &String| !id.contains('@') && other.ids.iter().any(|it| id_key(it) == id_key(id));
+    are_comparable && !own.iter().any(|word| others.contains(word)) && !one.ids.iter().any(has_id)
 }
 
 /// The first student, and the roster's row with their ID, that other matches speak against. Names that merely differ do

@@ -159,7 +159,7 @@ fn has_row_numbers(rows: &[Vec<String>], column: usize, may_repeat: bool) -> boo
 }
 
 /// Whether most cells of a column are a second ID of one kind in their row, and so somebody else's.
-fn has_partners_ids(rows: &[Vec<String>], column: usize, kinds: &[Option<Column>]) -> bool {
+pub(crate) fn has_partners_ids(rows: &[Vec<String>], column: usize, kinds: &[Option<Column>]) -> bool {
     let is_second = |row: &&Vec<String>| {
         let mut ids = row.iter().zip(kinds).filter(|(_, kind)| **kind == Some(Column::Id));
         row.get(column).is_some_and(|cell| ids.any(|(id, _)| contradict(id, cell)))

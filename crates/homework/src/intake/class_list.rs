@@ -76,11 +76,21 @@ pub(crate) fn header(rows: &[Vec<String>], lang: Lang) -> Result<Option<usize>, 
     let of_students = |row: usize| titles(rows, row).into_iter().filter(|kind| kind.is_of_students()).count();
     let rank = |row: &usize| {
         let cells = &rows[*row];
-        (!cells.iter().any(|cell| is_mail(cell)), titles(rows, *row).len(), of_students(*row), cells.len())
+        (
+            !cells.iter().any(|cell| is_mail(cell)),
+            titles(rows, *row).len(),
+            of_students(*row),
+            !has_id(cells),
+            cells.len(),
+        )
     };
     let titled = (0..rows.len().min(HEADER_ROWS_MAX)).filter(|row| !titles(rows, *row).is_empty());
     let Some(header) = titled.clone().rev().max_by_key(rank) else { return Ok(None) };
     let is_listed = |row: usize| has_id(&rows[row]) && titles(rows, row).is_empty();
+    // A list without a header may have headings such as "Group, Tuesday".
+    if header > 1 && of_students(header) == 0 && is_listed(0) && is_listed(1) {
+        return Ok(None);
+    }
     let mut above = titled.filter(|row| row + 2 < header && of_students(*row) > 0);
     if let Some(other) = above.find(|row| is_listed(row + 1) && is_listed(row + 2)) {
         let [other, header] = [other, header].map(|row| rows[row].join(", "));

@@ -6,10 +6,9 @@
 use super::links::links;
 use super::markup::{is_markup, shown};
 use crate::hand_in::who::{Basis, Who};
-use crate::text::decode;
-use encoding_rs::Encoding;
+use crate::text::format_of;
 use mailparse::body::Body;
-use mailparse::{DispositionType, MailHeaderMap, ParsedMail, SingleInfo, addrparse, parse_mail};
+use mailparse::{MailHeaderMap, ParsedMail, SingleInfo, addrparse, parse_mail};
 
 /// Fields that programs write into a mail's header, and that a quotation of one leaves out.
 const TRANSPORT_FIELDS: [&str; 4] = ["MIME-Version:", "Content-Type:", "Received:", "Return-Path:"];
@@ -42,7 +41,7 @@ pub fn read(bytes: &[u8]) -> Option<(Option<Who>, Vec<Part>)> {
     let mail = parse_mail(bytes).ok()?;
     let from = mail.headers.get_first_value("From")?;
     let mut parts = Vec::new();
-    collect(&mail, false, &mut parts);
+    collect(&mail, &mut parts);
     let sender = author_behind_list(&mail, &from).map_or_else(|| author(&from), who);
     let is_forward = split_quoted(&mail, sender.as_ref(), &mut parts);
     // The files of one forwarded mail are its author's, unless the sender hands in something too.
@@ -193,55 +192,70 @@ fn split_quoted(mail: &ParsedMail<'_>, sender: Option<&Who>, parts: &mut Vec<Par
     is_forward
 }
 
-/// A part's content, as bytes. `None` if its encoding is unknown, or its content is not in that encoding.
-fn decoded(mail: &ParsedMail<'_>) -> Option<Vec<u8>> {
+/// A part's content. `None` if it is not in its encoding, or if that is unknown and the part is no text.
+fn decoded(mail: &ParsedMail<'_>, is_text: bool) -> Option<Vec<u8>> {
     // `mailparse` takes the field for "7bit" if it has as much as a space beside the name.
     let field = mail.headers.get_first_value("Content-Transfer-Encoding").unwrap_or_default().to_lowercase();
-    let mut words = field.split([' ', '\t', ';', '"', '(', ')']).filter(|word| !word.is_empty()).peekable();
-    let is_known =
-        |word: &&str| ["base64", "quoted-printable", "7bit", "8bit", "binary", "7-bit", "8-bit"].contains(word);
-    let encoding = if words.peek().is_some() { words.find(is_known)? } else { "7bit" };
+    let encoding = ["base64", "quoted-printable"].into_iter().find(|name| field.contains(name));
+    let is_plain = is_text || field.trim().is_empty() || field.contains("bit") || field.contains("binary");
     let raw = match mail.get_body_encoded() {
         Body::Base64(body) | Body::QuotedPrintable(body) => body.get_raw(),
         Body::SevenBit(body) | Body::EightBit(body) => body.get_raw(),
         Body::Binary(body) => body.get_raw(),
     };
-    match Body::new(raw, &mail.ctype, &Some(encoding.to_owned())) {
+    match Body::new(raw, &mail.ctype, &encoding.map(str::to_owned)) {
         Body::Base64(body) | Body::QuotedPrintable(body) => body.get_decoded().ok(),
-        _ => Some(raw.to_vec()),
+        _ => is_plain.then(|| raw.to_vec()),
     }
 }
 
-fn text_of(mail: &ParsedMail<'_>, bytes: &[u8]) -> String {
-    let named = mail.ctype.params.get("charset").and_then(|name| Encoding::for_label(name.as_bytes()));
-    named.map_or_else(|| decode(bytes).text, |encoding| encoding.decode(bytes).0).into_owned()
+/// A text that names no character set is UTF-8 if it can be.
+fn text_of(mail: &ParsedMail<'_>, bytes: &[u8]) -> Option<String> {
+    let Body::SevenBit(text) = Body::new(bytes, &mail.ctype, &None) else { return None };
+    let unnamed = str::from_utf8(bytes).ok().filter(|_| !mail.ctype.params.contains_key("charset"));
+    unnamed.map(str::to_owned).or_else(|| text.get_as_string().ok())
 }
 
-/// `is_in_layout` says that the part belongs to the HTML beside it.
-fn collect(mail: &ParsedMail<'_>, is_in_layout: bool, parts: &mut Vec<Part>) {
-    let (kind, mut disposition) = (&*mail.ctype.mimetype, mail.get_content_disposition());
+/// Whether a part is a digital signature, or a small picture that stands within the `earlier` text or is called a logo.
+fn is_of_signature(mail: &ParsedMail<'_>, name: &str, bytes: &[u8], earlier: &[Part]) -> bool {
+    let (kind, field) = (&*mail.ctype.mimetype, |name| mail.headers.get_first_value(name).unwrap_or_default());
+    let source = format!("cid:{}", field("Content-ID").trim_matches(['<', '>', ' ']));
+    let is_shown =
+        source != "cid:" && earlier.iter().any(|it| matches!(it, Part::Text(text) if text.contains(&source)));
+    let is_inline = field("Content-Disposition").to_lowercase().starts_with("inline");
+    let is_picture = kind.starts_with("image/") || matches!(format_of(bytes), Some("png" | "jpg" | "gif"));
+    let is_logo =
+        is_picture && bytes.len() <= LOGO_BYTES_MAX && (is_shown || is_inline || name.to_lowercase().contains("logo"));
+    is_logo || kind.ends_with("-signature")
+}
+
+fn collect(mail: &ParsedMail<'_>, parts: &mut Vec<Part>) {
+    let kind = &*mail.ctype.mimetype;
     for (at, part) in mail.subparts.iter().enumerate() {
         let first = parts.len();
-        collect(part, kind == "multipart/related", parts);
+        collect(part, parts);
         // The last alternative is the richest text, usually HTML, which keeps the targets of hyperlinks.
         if kind == "multipart/alternative" && at + 1 < mail.subparts.len() {
             parts.extract_if(first.., |part| matches!(part, Part::Text(_))).for_each(drop);
         }
     }
-    if !mail.subparts.is_empty() {
+    if let Some(boundary) = mail.ctype.params.get("boundary").filter(|_| !mail.subparts.is_empty()) {
+        // Without its closing line the mail is cut off, and so may its last attachment be.
+        let end = format!("--{boundary}--");
+        let is_whole = lines(mail.raw_bytes).any(|line| line.starts_with(end.as_bytes()));
+        if let Some(Part::File(name, _)) = parts.pop_if(|last| !is_whole && matches!(last, Part::File(..))) {
+            parts.push(Part::Damaged(name));
+        }
         return;
     }
-    let name = disposition.params.remove("filename").or_else(|| mail.ctype.params.get("name").cloned());
+    let name = mail.get_content_disposition().params.remove("filename");
+    let name = name.or_else(|| mail.ctype.params.get("name").cloned());
     let is_text = name.is_none() && kind.starts_with("text/");
-    let is_inline_picture =
-        kind.starts_with("image/") && (is_in_layout || disposition.disposition == DispositionType::Inline);
     let name = name.unwrap_or_else(|| kind.replace('/', "."));
-    parts.push(match decoded(mail).filter(|_| !kind.starts_with("multipart/")) {
+    parts.push(match decoded(mail, is_text).filter(|_| !kind.starts_with("multipart/")) {
         None => Part::Damaged(name),
-        Some(bytes) if is_text => Part::Text(text_of(mail, &bytes)),
-        Some(bytes) if is_inline_picture && bytes.len() <= LOGO_BYTES_MAX || kind.ends_with("-signature") => {
-            Part::Signature(name)
-        }
+        Some(bytes) if is_text => text_of(mail, &bytes).map_or(Part::Damaged(name), Part::Text),
+        Some(bytes) if is_of_signature(mail, &name, &bytes, parts) => Part::Signature(name),
         Some(bytes) => Part::File(name, bytes),
     });
 }

@@ -65,6 +65,7 @@ pub(crate) fn has_head(text: &str) -> bool {
 /// Whether a text has a program among its lines. That is not graded: nothing shows where it ends, and pasting often
 /// changes its indentation.
 pub(crate) fn is_pasted_in(text: &str) -> bool {
+    let text = text.replace('\u{a0}', " ");
     ["# netsplit:", "from netsplit import", "def on_"].iter().any(|line| text.contains(line))
 }
 

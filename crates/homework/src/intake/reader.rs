@@ -165,6 +165,9 @@ impl Intake<'_> {
             );
             self.note(location, false, &why);
         }
+        if text.lines().any(|line| programs::has_head(line) && !line.trim_end().ends_with(id)) {
+            self.skip(location, &programs::pasted_words(self.lang), SkipKind::Program)?;
+        }
         let task = format!("{}/{id}", workshop::ID);
         let raw = RawHandIn {
             program: Some(programs::source(bytes).map_err(|error| error.words(self.lang))),

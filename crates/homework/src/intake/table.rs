@@ -16,7 +16,7 @@ use super::lines::{Tasks, find_hand_ins, find_hand_ins_after};
 use super::links::{links, unwrapped};
 use super::programs::{is_pasted_in, pasted_words};
 use super::rows::ENDS;
-use crate::hand_in::columns::is_like_time;
+use crate::hand_in::columns::{is_like_time, is_mail};
 use crate::hand_in::label::{Label, Labeller};
 use crate::hand_in::who::Who;
 use crate::hand_in::{Columns, Lack, MaySolve, RawHandIn, Remedy, Source};
@@ -38,6 +38,7 @@ const LIST_COLUMNS: [usize; 3] = [0, 1, 2];
 const LIST_WIDTH: usize = LIST_COLUMNS.len();
 /// A text of this length is not taken for the names of attachments.
 const ATTACHMENTS_BYTES_MAX: usize = 512;
+const UPLOAD_ENDINGS: [&str; 6] = [".py", ".txt", ".json", ".zip", ".pdf", ".docx"];
 
 /// Takes in a table row by row.
 pub struct Table<'a> {
@@ -405,15 +406,24 @@ fn has_link(cells: &[String]) -> bool {
     cells.iter().any(|cell| !links(cell).is_empty())
 }
 
-/// What to say of a cell that only names its files, as a quiz does: `Attachments: raft.py (1.2 KB)`.
-fn attachment_warning(cell: &str, lang: Lang) -> Option<String> {
+/// The files that a cell only names: as a quiz does, in `Attachments: raft.py (1.2 KB)`, or as a form does, by a file's
+/// name or address.
+fn attachments_in(cell: &str) -> Option<&str> {
+    let is_upload =
+        UPLOAD_ENDINGS.iter().any(|ending| cell.ends_with(ending)) || cell.starts_with("https://drive.google.com/");
+    if is_upload && !cell.contains(' ') && links(cell).is_empty() {
+        return Some(cell);
+    }
     let (_, files) = cell.rsplit_once([':', '：'])?;
     let (name, size) = files.trim().strip_suffix(')')?.rsplit_once('(')?;
     let has_ending =
         name.trim().rsplit_once('.').is_some_and(|(_, ending)| ending.bytes().all(|it| it.is_ascii_alphanumeric()));
     let is_size = size.starts_with(|it: char| it.is_ascii_digit()) && size.ends_with(char::is_alphabetic);
-    let files = files.trim();
-    (has_ending && is_size && files.len() < ATTACHMENTS_BYTES_MAX).then(|| {
+    (has_ending && is_size).then(|| files.trim())
+}
+
+fn attachment_warning(cell: &str, lang: Lang) -> Option<String> {
+    attachments_in(cell).filter(|files| files.len() < ATTACHMENTS_BYTES_MAX && !is_mail(files)).map(|files| {
         say!(
             lang,
             "the attachment {files} is only named in the table, and was not graded; download it, and grade it with the table",

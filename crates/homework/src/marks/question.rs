@@ -129,7 +129,7 @@ impl<'a> Survey<'a> {
         }
         let most = counts().max().unwrap_or(0);
         // Honest students may share a run, but they do not all write the same sentence before it.
-        if answered == 0 && self.is_nearly_all(most) && !label.is_plain() && !label.is_signed && !label.is_in_column {
+        if answered == 0 && self.is_nearly_all(most) && label.follows_sentence {
             return Owner::Unclear;
         }
         // Where a task has few answers, a second answer alone says nothing about whose the first is.

@@ -10,7 +10,7 @@ const PLATFORM_FORMS: [&str; 5] = ["[total pts", "[gesamtpunkt", "maxpoints:", "
 const LEADS: [&str; 7] = ["max", "maximum", "out of", "total", "满分", "总分", "/"];
 const UNITS: [&str; 8] = ["points", "point", "pts", "pt", "p", "marks", "punkte", "分"];
 /// What shows that the points in a title may be only a part of the maximum.
-const SIGNS_OF_SUMS: [&str; 10] = ["+", "×", " x ", "plus", "bonus", "extra ", "best ", " each", "每", "加"];
+const SIGNS_OF_SUMS: [&str; 11] = [" per ", "+", "×", " x ", "plus", "bonus", "extra ", "best ", " each", "每", "加"];
 const CLAUSE_ENDS: [char; 6] = ['(', ')', '[', ']', ',', ';'];
 
 /// How totals become grades.
@@ -116,8 +116,8 @@ struct Numbered<'a> {
     number: &'a str,
     before: &'a str,
     after: &'a str,
-    /// Whether it stands in the title's first clause, which is the name of the assignment.
-    is_in_name: bool,
+    /// What ends the clause before its own. The first clause is the assignment's name.
+    opener: Option<char>,
 }
 
 impl Numbered<'_> {
@@ -130,11 +130,18 @@ impl Numbered<'_> {
     /// Whether its clause says nothing else about it, such as "late: -2 points" does.
     fn is_plain(&self) -> bool {
         let has_unit = UNITS.contains(&self.after);
-        if !self.is_in_name {
-            return (has_unit || self.after.is_empty()) && (self.before.is_empty() || LEADS.contains(&self.before));
+        if self.opener.is_some() {
+            // "Groups, max 3" goes on with what stands before the comma.
+            let may_go_on = !has_unit && self.before.starts_with("max") && !matches!(self.opener, Some('(' | '['));
+            return (has_unit || self.after.is_empty())
+                && (self.before.is_empty() || LEADS.contains(&self.before))
+                && !may_go_on;
         }
-        let has_lead = self.after.is_empty() && ["out of", "满分"].iter().any(|lead| self.before.ends_with(lead));
-        (has_unit || has_lead) && self.before.ends_with(char::is_alphanumeric) && !self.number.contains(' ')
+        // In "Lab 3 points", the number may be that of the lab.
+        let follows_number = has_unit && self.before.ends_with(|it: char| it.is_ascii_digit());
+        let has_lead =
+            (has_unit || self.after.is_empty()) && ["out of", "满分"].iter().any(|lead| self.before.ends_with(lead));
+        (follows_number || has_lead) && !self.number.contains(' ')
     }
 }
 
@@ -150,8 +157,8 @@ fn numbers(title: &str) -> Vec<Numbered<'_>> {
         }
         let [before, after] = [title[..start].rsplit(CLAUSE_ENDS).next(), title[end..].split(CLAUSE_ENDS).next()]
             .map(|words| words.unwrap_or_default().trim_matches([' ', '.', ':']));
-        let is_in_name = !title[..start].contains(CLAUSE_ENDS);
-        all.push(Numbered { number: &title[start..end], before, after, is_in_name });
+        let opener = title[..start].chars().rfind(|it| CLAUSE_ENDS.contains(it));
+        all.push(Numbered { number: &title[start..end], before, after, opener });
     }
     all
 }
@@ -218,6 +225,11 @@ mod tests {
             ("Lab 1 (5 points per task)", None),
             ("Lab 1 (10-20 points)", None),
             ("Lab 1 100 points", None),
+            ("Lab 3 points", None),
+            ("HW 4x5 points", None),
+            ("HW (5 points, per task)", None),
+            ("Lab (groups, max 3)", None),
+            ("作业迟交扣2分", None),
             ("Assignment: Lab (20 points) (Percentage)", None),
             ("作业1（30分钟）", None),
         ] {
