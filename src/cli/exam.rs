@@ -36,7 +36,7 @@ pub(super) struct ExamArgs {
     /// Make so many versions, which have the same cases with different moments. By default, one.
     #[arg(long, value_name = "N", value_parser = within::<usize>(1..=VERSIONS_MAX as u64), requires = "export")]
     versions: Option<usize>,
-    /// Print only the version with this letter.
+    /// Print only the version with this letter. An exam on paper needs it if it has several.
     #[arg(long, value_name = "LETTER", value_parser = parse_version, requires = "export")]
     only: Option<usize>,
     /// Put every question of the exam's kinds, and its lessons' fixed questions, into the bank for Moodle.
@@ -185,6 +185,14 @@ fn file(exam: &Exam, catalog: &Catalog, site: &str, args: &ExamArgs) -> Result<S
                 return Err(Failure::Input(say!(
                     "this exam has no version {letter}; its last is {last}",
                     "这份试卷没有 {letter} 卷；最后一套是 {last} 卷"
+                )));
+            }
+            // Browsers cannot begin a version on a sheet of its own.
+            if part == Part::Questions && exam.versions > 1 && args.only.is_none() {
+                let last = version_letter(exam.versions - 1);
+                return Err(Failure::Input(say!(
+                    "in one file, two versions could be printed on one sheet; export each by itself, with --only A to --only {last}",
+                    "放在同一个文件里，两套试卷可能印在同一张纸上；请用 --only A 到 --only {last} 逐套导出"
                 )));
             }
             if exam.rows.iter().any(|row| exam.repeats(row, catalog)) {

@@ -69,19 +69,13 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
         let cautions = [marks.cautions(lang()), unread.unwrap_or_default(), cells.unwrap_or_default()].concat();
         let warnings = marks.copies(lang()).into_iter().chain(cautions);
         warnings.chain(unfilled).for_each(|words| warn(&words));
-        // Only now, since the file may be one that was just read.
-        if let Some(path) = &args.output {
-            *output = Output::file(path).map_err(|error| {
-                let (name, error) = (file_words(path), io_words(&error));
-                Failure::Input(say!(
-                    "{name} cannot be written: {error}; close it if it is open, or give another `--output`",
-                    "无法写入 {name}：{error}；如果它已打开，请先关闭，或换一个 `--output`"
-                ))
-            })?;
-        }
-        match column_to_fill {
-            Some((class_list, column)) => output.text(&class_list.filled_file(column, &marks, &scale))?,
-            None => print(args, (&pile, &checked, &marks), output)?,
+        let write = |output: &mut Output| match column_to_fill {
+            Some((class_list, column)) => output.text(&class_list.filled_file(column, &marks, &scale)),
+            None => print(args, (&pile, &checked, &marks), output),
+        };
+        match &args.output {
+            Some(path) => Output::to_file(path, write).map_err(|error| unwritable(path, &error))?,
+            None => write(output)?,
         }
         if let Some((class_list, column)) = column_to_fill {
             account += &say!(" Filled the column {:?}.", "已填写 {:?} 列。", class_list.columns()[column]);
@@ -101,6 +95,33 @@ pub(super) fn grade(args: &GradeArgs, site: Option<&[u8]>, output: &mut Output) 
         true => Outcome::Held,
         false => Outcome::Incomplete,
     })
+}
+
+fn unwritable(path: &Path, error: &io::Error) -> Failure {
+    let (name, error) = (file_words(path), io_words(error));
+    Failure::Input(say!(
+        "{name} cannot be written: {error}; close it if it is open, or give another `--output`",
+        "无法写入 {name}：{error}；如果它已打开，请先关闭，或换一个 `--output`"
+    ))
+}
+
+/// Refuses an `--output` that is one of these submissions, or the roster. The gradebook may be filled in its own file.
+fn check_output(args: &GradeArgs, files: &[PathBuf]) -> Result<(), Failure> {
+    let Some((path, real)) = args.output.as_ref().and_then(|path| Some((path, path.canonicalize().ok()?))) else {
+        return Ok(());
+    };
+    let is_output = |input: &PathBuf| {
+        let input = if input == "-" { Path::new("/dev/stdin") } else { input };
+        real.is_file() && input.canonicalize().is_ok_and(|it| it == real)
+    };
+    if files.iter().chain(&args.roster).any(is_output) && !args.into.iter().any(is_output) {
+        let name = file_words(path);
+        return Err(Failure::Input(say!(
+            "{name} is among the files that are read, and the result would replace it; give an `--output` outside them",
+            "{name} 是要读取的文件之一，结果会把它覆盖；请给出这些文件之外的 `--output`"
+        )));
+    }
+    Ok(())
 }
 
 /// Prints what the teacher has to settle.
@@ -124,11 +145,7 @@ fn print_questions(marks: &Marks, doubts: &[Doubt]) {
 }
 
 /// Prints the marks, or a row for each hand-in.
-fn print(
-    args: &GradeArgs,
-    (pile, checked, marks): (&Pile, &[Checked], &Marks),
-    output: &mut Output,
-) -> Result<(), Failure> {
+fn print(args: &GradeArgs, (pile, checked, marks): (&Pile, &[Checked], &Marks), output: &mut Output) -> io::Result<()> {
     let with_programs = |mut value: serde_json::Value| {
         if checked.iter().any(Checked::is_program) {
             let (from, to) = (args.seeds.from, args.seeds.to);
@@ -201,6 +218,7 @@ fn replay(pile: &Pile, programs: &mut Programs<'_>) -> (Vec<Checked>, bool) {
 /// reported and does not affect the others.
 fn read(args: &GradeArgs, assignments: &[String]) -> Result<(Pile, bool), Failure> {
     let (tasks, files) = (task_names(), files(&args.files)?);
+    check_output(args, &files)?;
     let mut columns = Columns::default();
     (columns.names, columns.id) = (args.name_column.clone(), args.id_column.clone());
     let mut intake = Intake::new(&tasks, lang()).with_assignments(assignments).with_columns(columns);

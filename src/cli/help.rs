@@ -67,7 +67,7 @@ const ARGUMENTS: &[(&str, &str, &str)] = &[
     ("questions", "instructions", "题目上方的考试说明；不写则说明没有部分得分。"),
     ("questions", "points", "纸质试卷上每道题的分值；不写则为 1，写 0 则不印分值。"),
     ("questions", "versions", "生成这么多套试卷，各套的情形相同而时刻不同；不写则为一套。"),
-    ("questions", "only", "只输出这个字母所指的那一套试卷。"),
+    ("questions", "only", "只输出这个字母所指的那一套试卷。纸质试卷有多套时必须给出。"),
     ("questions", "whole_pools", "把试卷所用题型的全部题目，以及所用各课的固定题目，都放入 Moodle 题库。"),
     ("questions", "site_url", "参考答案中的链接所指向的网站；不写则取试卷链接中的网站，或 `netsplit serve` 的地址。"),
     ("run", "lesson", "课名；`netsplit lessons` 会列出各课。"),

@@ -29,9 +29,29 @@ impl Output {
         Self { coloured: is_coloured(), out: BufWriter::new(Box::new(io::stdout().lock())) }
     }
 
-    /// Creates the file, or empties it.
-    pub fn file(path: &Path) -> io::Result<Self> {
-        Ok(Self { coloured: false, out: BufWriter::new(Box::new(File::create(path)?)) })
+    /// Has `write` fill a file. One that exists is replaced only once the new one is whole.
+    pub fn to_file(path: &Path, write: impl FnOnce(&mut Self) -> io::Result<()>) -> io::Result<()> {
+        let fill = |file: File| {
+            let mut output = Self { coloured: false, out: BufWriter::new(Box::new(file)) };
+            write(&mut output).and_then(|()| output.flush())
+        };
+        // This refuses a file that is read-only, which a rename would replace.
+        let earlier = match File::options().append(true).open(path) {
+            Ok(device) if !device.metadata()?.is_file() => return fill(device),
+            Ok(file) => Some(file.metadata()?.permissions()),
+            Err(error) if error.kind() == io::ErrorKind::NotFound => None,
+            Err(error) => return Err(error),
+        };
+        // A symbolic link stays one.
+        let path = path.canonicalize().or_else(|_| std::path::absolute(path))?;
+        let new = tempfile::Builder::new().make_in(path.parent().unwrap_or(&path), |path| File::create_new(path))?;
+        if let Some(permissions) = earlier {
+            new.as_file().set_permissions(permissions)?;
+        }
+        fill(new.as_file().try_clone()?)?;
+        new.as_file().sync_all()?;
+        new.persist(&path)?;
+        Ok(())
     }
 
     pub fn line(&mut self, line: &str) -> io::Result<()> {

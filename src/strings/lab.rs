@@ -33,11 +33,11 @@ tables! {
     import_unread: "The browser could not read this file. Choose it again. Nothing was changed.",
         "浏览器无法读取这个文件，请重新选择。原有内容没有变动。";
     forget: "Forget all…", "全部清除……";
-    forget_sure: "Forget every solved task, its run, your designs, your drafts in Python, your progress in the stories, the courses, stories and briefs that you made, and your name in this browser? A file that you exported here is not affected, but it holds only your name and solved tasks.",
-        "要清除本浏览器中所有已完成的任务、对应的运行、你的设计、Python 草稿、故事的学习进度、你制作的课程、故事和委托，以及你的姓名吗？从这里导出的文件不受影响，但其中只有姓名和已完成的任务。";
-    forget_yes: "Yes, forget everything", "确认清除";
+    forget_sure: "Forget every solved task, its run, your designs, your drafts in Python, your progress in the stories, and your name and ID in this browser? The courses, exams, stories and briefs under “My courses” stay. A file that you exported here is not affected, but it holds only your name and solved tasks.",
+        "要清除本浏览器中所有已完成的任务、对应的运行、你的设计、Python 草稿、故事的学习进度，以及你的姓名和学号吗？“我的课程”中的课程、试卷、故事和委托会保留。从这里导出的文件不受影响，但其中只有姓名和已完成的任务。";
+    forget_yes: "Yes, forget my work", "确认清除";
     forget_no: "No, keep it", "取消";
-    forgotten: "Everything has been forgotten.", "已全部清除。";
+    forgotten: "Your work has been forgotten.", "你的学习记录已清除。";
 
     // Grading
     grade_title: "Grade homework", "批改作业";

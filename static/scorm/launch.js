@@ -263,6 +263,7 @@ const storage = {
     show();
   },
   removeItem(/** @type {string} */ key) {
+    if (DRAFT.test(key)) ledger.keepDraft(key, '');
     kept.delete(key);
   },
 };

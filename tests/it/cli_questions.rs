@@ -162,13 +162,11 @@ fn flags_export_the_same_files_as_the_link_of_their_questions() {
         assert_eq!(text(&file).lines().filter(|line| line.contains(each)).count(), 4, "{format}");
         assert_eq!(netsplit(&format!("{link} --export {format}")).stdout, file, "{format}");
     }
-    let many = netsplit(&format!("{choice} --versions 26 --export html"));
+    let many = netsplit(&format!("{choice} --versions 26 --only z --export html"));
     assert!(text(&many.stdout).contains("<h3>Z-4.") && text(&many.stderr).contains("too few moments"));
     let one = netsplit(&format!("{choice} --versions 26 --only c --export html")).stdout;
     let questions = Vec::from_iter(text(&one).lines().filter(|line| line.contains("<h3>")).map(str::to_owned));
-    assert!(
-        questions.len() == 4 && questions.iter().all(|it| it.contains("<h3>C-") && text(&many.stdout).contains(it))
-    );
+    assert!(questions.len() == 4 && questions.iter().all(|it| it.contains("<h3>C-")));
 }
 
 #[test]
@@ -201,6 +199,7 @@ fn what_cannot_be_asked_is_refused_by_name() {
         ("raft --export pdf", "html, key or moodle"),
         ("raft --export html --json", "--json"),
         ("raft --versions 2", "--export"),
+        ("raft --versions 3 --export html", "--only A to --only C"),
         ("raft --export html --versions 27", "1 to 26"),
         ("raft --export html --whole-pools", "needs --export moodle"),
         ("raft --export key --site-url example.org", "https://"),

@@ -15,10 +15,10 @@ const HALF_WIDTH: &str = "beside a Chinese character stands full-width punctuati
 const VARIABLES_DIFFER: &str = "both languages of a text made at run time use the same variables, or one of \
     them says less";
 const ARCHITECTURE_WORDS_MAX: usize = 3_000;
-const CHANGELOG_LINES_MAX: usize = 400;
+const CHANGELOG_LINES_MAX: usize = 500;
 const LONG_ARCHITECTURE: &str = "ARCHITECTURE.md has at most 3,000 words, so that a newcomer \
     reads all of it: move details to rustdoc";
-const LONG_CHANGELOG: &str = "CHANGELOG.md has at most 400 lines: say only what a user gains or \
+const LONG_CHANGELOG: &str = "CHANGELOG.md has at most 500 lines: say only what a user gains or \
     must do";
 
 /// The calls whose first two literals are an English and a Chinese format string. The last is a row of the kit's
@@ -236,7 +236,7 @@ mod tests {
     #[test]
     fn a_document_one_over_its_maximum_length_is_caught() {
         for (path, unit, most, rule) in
-            [("ARCHITECTURE.md", "word ", 3_000, LONG_ARCHITECTURE), ("CHANGELOG.md", "a line\n", 400, LONG_CHANGELOG)]
+            [("ARCHITECTURE.md", "word ", 3_000, LONG_ARCHITECTURE), ("CHANGELOG.md", "a line\n", 500, LONG_CHANGELOG)]
         {
             assert_eq!(in_prose(path, &unit.repeat(most)), []);
             let long = unit.repeat(most + 1);

@@ -383,11 +383,13 @@ async fn forgetting_asks_first() {
 }
 
 #[wasm_bindgen_test]
-async fn forgetting_leaves_the_next_student_only_the_settings() {
+async fn forgetting_leaves_only_the_settings_and_my_courses() {
     reset_site();
     let work =
         ["drafts.design", "drafts.design.k.7", "id.k", "stories", "workshop.draft.raft", "workshop.earlier.raft"];
-    for key in work.into_iter().chain(["package.a.raft/b.s1"]) {
+    let others =
+        ["package.a.raft/b.s1", "my-courses.0", "my-exams.0", "my-exams.bin", "my-stories.0", "drafts.brief.0"];
+    for key in work.into_iter().chain(others) {
         set_stored(key, "mine");
     }
     {
@@ -404,7 +406,7 @@ async fn forgetting_leaves_the_next_student_only_the_settings() {
         assert_eq!(storage::get(key), None, "{key}");
     }
     assert!(netsplit::ui::browser::resume::kept("1").is_none(), "Back would bring the run");
-    for key in ["keys", "lang", "theme", "package.a.raft/b.s1"] {
+    for key in ["keys", "lang", "theme"].into_iter().chain(others) {
         assert!(storage::get(key).is_some(), "{key}");
     }
 }

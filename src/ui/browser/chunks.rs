@@ -252,7 +252,7 @@ async fn is_replaced() -> bool {
         let address = script.get_attribute("href")?;
         Some(address.rsplit('/').next()?.to_owned())
     };
-    match (script_name(), texts::current_text_of("index.html").await) {
+    match (script_name(), texts::text_of("index.html").await) {
         (Some(script_name), Ok(page)) => page.as_string().is_some_and(|page| !page.contains(&script_name)),
         _ => false,
     }

@@ -96,22 +96,14 @@ pub async fn fetch_code(lesson: &'static str) -> Option<AttrValue> {
     known_code(lesson).or_else(|| remember_code(lesson, &file))
 }
 
-/// The text of a file of the site.
+/// The text of a file of the site. The host is asked whether the browser's copy is current, since without
+/// `Cache-Control` the browser would give that of the release before.
 pub async fn text_of(file: &str) -> Result<JsValue, JsValue> {
-    fetch_text(file, &web_sys::RequestInit::new()).await
-}
-
-/// Like [`text_of`], but revalidates the browser's cached copy with the host.
-pub async fn current_text_of(file: &str) -> Result<JsValue, JsValue> {
     let options = web_sys::RequestInit::new();
     options.set_cache(web_sys::RequestCache::NoCache);
-    fetch_text(file, &options).await
-}
-
-async fn fetch_text(file: &str, options: &web_sys::RequestInit) -> Result<JsValue, JsValue> {
     let window = web_sys::window().ok_or(JsValue::NULL)?;
     let address = site_url::root().unwrap_or_default() + file;
-    let response = JsFuture::from(window.fetch_with_str_and_init(&address, options)).await?;
+    let response = JsFuture::from(window.fetch_with_str_and_init(&address, &options)).await?;
     let response: web_sys::Response = response.dyn_into()?;
     if !response.ok() {
         return Err(JsValue::NULL);

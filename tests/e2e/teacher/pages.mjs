@@ -165,8 +165,8 @@ async function checkImport(other, text, solved) {
   await other.button('No, keep it').click();
   assert.equal(await other.page.locator('.task--solved').count(), solved);
   await other.button('Forget all…').click();
-  await other.button('Yes, forget everything').click();
-  await other.page.getByText('Everything has been forgotten.').waitFor();
+  await other.button('Yes, forget my work').click();
+  await other.page.getByText('Your work has been forgotten.').waitFor();
   await other.page.reload();
   await shown(other.page, 'tasks');
   assert.equal(await other.page.locator('.task--solved').count(), 0);

@@ -310,6 +310,8 @@ export default {
       const open = async (id, where = storage) => (await opened(attempt({ 'cmi.core.student_id': id }), where, COURSE)).storage;
       (await open('s1')).setItem(key, 'level=1&servers=2');
       assert.deepEqual([(await open('s1')).getItem(key), (await open('s2')).getItem(key)], ['level=1&servers=2', null]);
+      (await open('s1')).removeItem(key);
+      assert.equal((await open('s1')).getItem(key), null);
       for (const refusing of [await open('s1', fullBrowser), await open('')]) {
         assert.throws(() => refusing.setItem(key, 'level=2'), /cannot be kept/);
       }

@@ -107,3 +107,40 @@ fn a_gradebook_is_filled_in_its_own_file_and_a_refusal_leaves_that_alone() {
     assert_eq!(fill("3", &book).stdout, b"");
     assert_eq!(std::fs::read(&book).unwrap(), filled("ids.csv", "mac-roman-book.csv", "3").0);
 }
+
+#[test]
+fn the_result_never_replaces_a_submission_or_the_roster() {
+    let work = std::fs::read_to_string("tests/it/cli_grade/cases/quirks/ids.csv").unwrap();
+    let class = super::folder("own-output", &[("work/a.csv", &work), ("roster.csv", "Name\nAda\n")]);
+    let [folder, file, roster] = ["work", "work/../work/a.csv", "roster.csv"].map(|it| format!("{class}/{it}"));
+    for output in [&file, &roster] {
+        let before = std::fs::read(output).unwrap();
+        let refused = grade(&[&folder, "--roster", &roster, "--output", output], b"");
+        assert!(text(&refused.stderr).contains("is among the files that are read"), "{}", text(&refused.stderr));
+        assert_eq!((refused.status.code(), std::fs::read(output).unwrap()), (Some(2), before));
+    }
+}
+
+/// A limit on the size of files stands in for a full disk.
+#[cfg(unix)]
+#[test]
+fn a_gradebook_stays_whole_if_its_new_version_cannot_be_written() {
+    let rows = String::from_iter((101..400).map(|number| format!(",s{number},\n")));
+    let before = format!("name,student id,grade\n{rows}");
+    let class = super::folder("full-disk", &[("book.csv", &before)]);
+    let book = format!("{class}/book.csv");
+    let mut shell = std::process::Command::new("sh");
+    shell.args([
+        "-c",
+        "trap '' XFSZ; ulimit -f 1; exec \"$@\"",
+        "sh",
+        env!("CARGO_BIN_EXE_netsplit"),
+        "--lang=en",
+        "grade",
+    ]);
+    shell.args(["tests/it/cli_grade/cases/quirks/ids.csv", "--course", COURSE, "--max", "5"]);
+    let output = shell.args(["--into", &book, "--output", &book]).output().unwrap();
+    assert!(text(&output.stderr).contains("book.csv cannot be written"), "{}", text(&output.stderr));
+    assert_eq!(std::fs::read_to_string(&book).unwrap(), before);
+    assert_eq!(std::fs::read_dir(class).unwrap().count(), 1);
+}

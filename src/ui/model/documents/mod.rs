@@ -215,10 +215,9 @@ impl Documents {
         self.unsaved.borrow().iter().any(|write| matches!(write.id, Id::Listed(own, _) if own == list))
     }
 
-    /// Drops what only the page holds, since the user has asked to forget everything.
+    /// Drops the programs and designs that only the page holds, since a student has asked to forget their work.
     pub fn forget_unsaved(&self) {
-        self.unsaved.take();
-        self.unsaved_hints.take();
+        self.unsaved.borrow_mut().retain(|write| matches!(write.id, Id::Listed(..)));
     }
 
     /// A counter of this page's changes to a list, so that a view need not reread the list for every frame.

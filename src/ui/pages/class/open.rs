@@ -118,21 +118,22 @@ struct CardProps {
     on_answer: Callback<Answered>,
 }
 
+fn answer_button(role: &'static str, words: &str, answered: Answered, on_answer: Callback<Answered>) -> Html {
+    // After the first half of a double click, the next card is under the pointer.
+    let onclick = move |event: MouseEvent| {
+        if event.detail() < 2 {
+            on_answer.emit(answered.clone());
+        }
+    };
+    html! { <button type="button" class="btn" data-role={role} {onclick}>{ words.to_owned() }</button> }
+}
+
 #[component]
 fn Card(props: &CardProps) -> Html {
     let (marks, lang) = (&props.shown.marks, props.shown.lang);
     let chosen = use_state(|| None::<Candidate>);
     let open = &marks.open[props.index];
-    let button = |role: &'static str, words: &str, answered: Answered| {
-        // After the first half of a double click, the next card is under the pointer.
-        let on_answer = props.on_answer.clone();
-        let onclick = move |event: MouseEvent| {
-            if event.detail() < 2 {
-                on_answer.emit(answered.clone());
-            }
-        };
-        html! { <button type="button" class="btn" data-role={role} {onclick}>{ words.to_owned() }</button> }
-    };
+    let button = |role, words: &str, answered| answer_button(role, words, answered, props.on_answer.clone());
     let answer = |role, words: String, answer| button(role, &words, Answered::new(open, answer, &words));
     let verdict = |role, words: &str, student: &Candidate, answer| {
         button(role, words, Answered::new(open, answer, &say!(lang, "{}, {words}", "{}，{words}", student.name)))

@@ -25,6 +25,8 @@ const SETTINGS: [&str; 7] = ["coached", "inside", "keys", "lang", "open", "theme
 /// The prefix of the keys that SCORM packages write (`static/scorm/ledger.js`). They are never erased here: the
 /// learning platform may not have received that work yet, and only the student who did it is shown it.
 const PACKAGE_PREFIX: &str = "package.";
+/// The prefixes of the keys of all that is under *My courses*, with its bin, and of briefs that are being written.
+const TEACHERS_PREFIXES: [&str; 2] = ["my-", "drafts.brief"];
 
 /// The result of importing a file.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -188,8 +190,12 @@ pub fn set_course(query: &str) {
     storage::set(LAST_COURSE, query);
 }
 
-/// Erases all of the reader's work. It lists the keys that stay, so that keys added in future are erased by default.
+/// Erases all of a student's work. It lists the keys that stay, so that keys added in future are erased by default.
 pub fn forget() {
     crate::ui::browser::documents::documents().forget_unsaved();
-    storage::remove_all_but(|key| SETTINGS.contains(&key) || key.starts_with(PACKAGE_PREFIX));
+    storage::remove_all_but(|key| {
+        SETTINGS.contains(&key)
+            || key.starts_with(PACKAGE_PREFIX)
+            || TEACHERS_PREFIXES.iter().any(|it| key.starts_with(it))
+    });
 }
