@@ -116,7 +116,8 @@ export default {
       navigator.clipboard.writeText = async (text) => void (window.copied = text);
     });
     await inRow(page, 'draft', 'Copy the link').click();
-    assert.equal(await page.evaluate(() => window.copied), `${visits.address}#/course?l=locks&title=draft&v=1`);
+    const copied = await page.evaluate(() => window.copied);
+    assert.equal(copied.replace(/own=\w{12}/, 'own=KEY'), `${visits.address}#/course?own=KEY&l=locks&title=draft&v=1`);
     assert.deepEqual(await dates(), [...Array(5).fill('Handed out today'), 'Handed out on 12 January 2020']);
     await page.getByText('Older versions (5)').click();
     assert.deepEqual(await findings(page), []);
@@ -159,7 +160,7 @@ export default {
       await page.fill('[data-role=id]', id);
       await page.keyboard.press('Enter');
       await page.locator('[data-role=id-given]', { hasText: id }).getByRole('button').click();
-      await page.getByText(`enter ${id} again to get it back`).waitFor();
+      await page.getByText(`enter ${id} again to get it all back`).waitFor();
       assert.equal(await page.inputValue('[data-role=id]:focus'), id);
     }
   },

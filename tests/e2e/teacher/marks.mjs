@@ -29,7 +29,18 @@ async function checkFormats(page, course, files) {
 export default {
   async "Moodle's formats give the marks of the command line, and a gradebook is filled only when its students and its maximum are clear"(visits) {
     const page = await grader(visits, MOODLE);
-    await checkFormats(page, MOODLE, ['moodle/quiz-responses.ods', 'moodle/quiz-responses.json', 'moodle/scorm-interactions.xlsx', 'moodle/hw1-worksheet.csv']);
+    await checkFormats(page, MOODLE, ['moodle/scorm-interactions.xlsx', 'moodle/hw1-worksheet.csv']);
+    // A quiz's report only names its attachments, so marks are withheld until the teacher settles that.
+    for (const file of ['moodle/quiz-responses.ods', 'moodle/quiz-responses.json'].map(caseOf)) {
+      await grade(page, file);
+      const settled = page.locator('[data-role=unread] input');
+      await page.locator('[data-role=doubts]').waitFor();
+      await settled.check();
+      await page.locator('[data-role=doubts]').waitFor({ state: 'detached' });
+      const marks = printed('grade', file, '--course', MOODLE, '--marks', '--ignore-unread').stdout;
+      assert.equal(String(await saved(page, 'save-marks')), marks, file);
+      await settled.uncheck();
+    }
 
     const choose = (name) => page.locator('[data-role=gradebook]').setInputFiles(caseOf(`moodle/${name}`));
     const filled = (download, book, ...more) => printed('grade', caseOf(`moodle/${download}`), '--course', MOODLE, '--into', caseOf(`moodle/${book}`), ...more).stdout;

@@ -150,6 +150,8 @@ export default {
     await page.getByText('Its tasks: 0.').waitFor();
     await page.goBack();
     await page.getByRole('link', { name: 'Open the course' }).click();
+    await page.fill('[data-role=id]', 's1');
+    await page.keyboard.press('Enter');
     await page.getByRole('link', { name: 'Réponse égarée' }).click();
     await page.getByRole('button', { name: 'Continue' }).click();
     await teacher.until({ digest });

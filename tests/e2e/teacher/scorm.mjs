@@ -146,7 +146,8 @@ async function checkNoNetwork(visits, { page, tracks, cut }) {
   // The last write to arrive may be the one whose pieces are shifted.
   const cells = responsesIn(tracks).map((cell) => `" ${cell}"`);
   const report = await written('report.csv', `Full name,Username,${cells.map((_, nth) => `Response ${nth}`)}\nOne,s1,${cells}\n`);
-  assert.equal(netsplit('grade', report, '--course', COURSE, '--marks').json.students[0].total, 1);
+  // Two of the three links are made up, and so cannot be read.
+  assert.equal(netsplit('grade', report, '--course', COURSE, '--marks', '--ignore-unread').json.students[0].total, 1);
 }
 
 /** The marks of a report in which one student has another's runs. Grading asks about that, and is told that they are copied. */
