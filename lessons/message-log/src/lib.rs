@@ -4,6 +4,7 @@ mod cluster;
 mod conclusion;
 mod experiment;
 mod harms;
+mod orders;
 mod properties;
 // Public only for this lesson's tests.
 #[cfg(not(test))]

@@ -5,7 +5,8 @@
 //! its position in the log. It is *confirmed* to the producer and *delivered* to a consumer.
 
 use crate::MessageLogLesson as This;
-use crate::cluster::{B1, Step, World, database, disk, logs_agree, mails, occurrences, producer, view};
+use crate::cluster::{B1, Step, World, database, disk, logs_agree, occurrences, producer, view};
+use crate::orders::{AllMailed, mailed_twice};
 use crate::protocol::{MessageLog, Note};
 use crate::setup::{BROKEN, is_shop};
 use engine::checks::{Kind, Watch, sometimes};
@@ -39,8 +40,8 @@ const MAILED_ONCE: PropertyRow = ("mailed-once", Kind::Always, Text::new("No sec
     "No order gets two e-mails.", "任何订单都不会有两封邮件。"));
 #[rustfmt::skip]
 const MAILED: PropertyRow = ("mailed", Kind::Eventually, Text::new("Every order gets its e-mail", "每份订单都有邮件"), Text::new(
-    "After the last fault, the app waits for nothing, and each order in DB has had an e-mail.",
-    "最后一次故障之后，应用不再等待，而且 DB 中的每份订单都发过邮件。"));
+    "After the last fault, the app waits for nothing, and each order that was saved or confirmed has had an e-mail.",
+    "最后一次故障之后，应用不再等待，而且每份已保存或已确认的订单都发过邮件。"));
 
 impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
@@ -59,12 +60,11 @@ impl Claims for This {
 
     fn properties(params: &Params) -> Vec<Watch<MessageLog>> {
         if is_shop(params) {
-            let settled = Text::new("Each order in DB has had an e-mail.", "DB 中的每份订单都发过邮件。");
             return vec![
                 property(KEPT, stateful_monitor(lost_record)),
                 property(STORED_ONCE, stateful_monitor(stored_twice)),
                 property(MAILED_ONCE, stateful_monitor(mailed_twice)),
-                property(MAILED, settles(settled, is_shop_settled)),
+                property(MAILED, AllMailed::default()),
             ];
         }
         let settled = Text::new(
@@ -211,24 +211,6 @@ fn applied_twice(numbers: &mut SequenceNumbers, world: &World, step: Step) -> Op
         }
         _ => None,
     })
-}
-
-fn mailed_twice(numbers: &mut SequenceNumbers, world: &World, step: Step) -> Option<Text> {
-    numbers.observe(step);
-    let count = |number| mails(world).iter().filter(|other| **other == number).count();
-    find_in_notes(step, |_, note| match *note {
-        Note::Mailed { number } if count(number) > numbers.records_with(number) => {
-            Some(text!("M has sent two e-mails for the order m{number}.", "M 为订单 m{number} 发了两封邮件。"))
-        }
-        _ => None,
-    })
-}
-
-/// Whether the app is idle, and each order has had an e-mail. E-mails are first sent in the order of the orders.
-fn is_shop_settled(world: &World) -> bool {
-    let mut rest = mails(world).iter();
-    producer(world).is_some_and(|app| app.unsaved.is_empty() && app.waiting.is_empty())
-        && database(world).orders.iter().all(|order| rest.any(|it| it == order) || mails(world).contains(order))
 }
 
 fn gap(_: &World, step: Step) -> Option<Text> {

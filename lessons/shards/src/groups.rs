@@ -26,19 +26,26 @@ pub fn leader(world: &World, group: Group) -> Option<NodeId> {
     group.servers().filter_map(term_led).max().map(|(_, id)| id)
 }
 
-/// A group's copy of each shard: that of the server which has applied the most entries, even if it is down. If that is
-/// the leader, what a broken variant keeps in its memory counts too.
-pub fn copies(world: &World, group: Group) -> [Shard; 3] {
+/// The server of a group that has applied the most entries, even if it is down. Among equals, it is the leader.
+pub fn furthest_server(world: &World, group: Group) -> NodeId {
     let leader = leader(world, group);
     let furthest = group.servers().max_by_key(|id| (disk(world, *id).applied, Some(*id) == leader));
-    let furthest = furthest.expect("a group has servers");
-    let disk = disk(world, furthest);
-    let server = world.node(furthest).and_then(Node::server);
+    furthest.expect("a group has servers")
+}
+
+/// A server's copy of each shard. What a broken variant keeps in its memory counts too.
+pub fn copies_at(world: &World, group: Group, id: NodeId) -> [Shard; 3] {
+    let (disk, server) = (disk(world, id), world.node(id).and_then(Node::server));
     Account::ALL.map(|account| server.map_or_else(|| disk.shard(group, account), |it| it.shard(disk, account)))
 }
 
+/// A group's copy of each shard: that of its furthest server.
+pub fn copies(world: &World, group: Group) -> [Shard; 3] {
+    copies_at(world, group, furthest_server(world, group))
+}
+
 /// Both groups' copies of all shards.
-pub struct Database([[Shard; 3]; 2]);
+pub struct Database(pub [[Shard; 3]; 2]);
 
 impl Database {
     pub fn of(world: &World) -> Self {

@@ -3,6 +3,7 @@
 // The unit tests run natively only.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+mod furthest;
 mod groups;
 mod history;
 mod ledger;
@@ -13,6 +14,7 @@ pub mod protocol;
 mod setup;
 mod story;
 mod tasks;
+mod told;
 mod view;
 mod words;
 

@@ -1,6 +1,6 @@
-//! The shop under one crash at every moment of an order's way.
+//! The shop under one crash at every moment of an order's way, and with wiped disks.
 
-use engine::sim::What;
+use engine::sim::{Random, What};
 use kit::{Setting, given};
 use lesson_message_log::MessageLogLesson as This;
 use lesson_message_log::protocol::{Message, Note};
@@ -73,4 +73,46 @@ fn a_restarted_app_gives_up_an_event_that_a_late_answer_names() {
         Some(&Message::Produce { number: 1 })
     );
     assert_eq!(run.failed(), [""; 0]);
+}
+
+/// Three orders, each perhaps followed by a wipe.
+fn script_with_wipes(seed: u64) -> String {
+    let (mut random, mut lines) = (Random::stream(seed, 0), Vec::new());
+    for at_ms in [500, 3_500, 6_500] {
+        lines.push(format!("{at_ms}ms request P send"));
+        let wiped_ms = at_ms + random.below(1_000);
+        let nodes = ["P", "P", "DB", "M", "C1", "K", "B1", "M C1", "M C1"].get(random.below(16) as usize);
+        for node in nodes.iter().flat_map(|it| it.split(' ')) {
+            lines.push(format!("{wiped_ms}ms crash {node}; {wiped_ms}ms wipe {node}"));
+        }
+    }
+    lines.join("; ") + "; 20s end"
+}
+
+/// The audit counts, for each number, the orders that customers made, those that were confirmed, and the e-mails.
+#[test]
+fn after_wipes_the_verdicts_agree_with_what_customers_were_told_and_sent() {
+    let (mut missed, mut repeated, mut harmless) = (0, 0, 0);
+    for seed in 0..testkit::seeds::seeds(1_000).max(150) {
+        let script = script_with_wipes(seed);
+        let run = testkit::played::<This>(given!["story" = "outbox"], seed, &script);
+        let count = |number: u32| {
+            let is_made = |what: &What<_>| matches!(*what, What::Invoked { op, .. } if op == u64::from(number));
+            let made = run.records.iter().filter(|it| is_made(&it.what)).count();
+            let confirmed = run.replies().filter(|(_, reply)| **reply == number).count();
+            (made, confirmed, run.notes().filter(|(_, note)| **note == Note::Mailed { number }).count())
+        };
+        let (counts, failed) = ([1, 2, 3].map(count), run.failed());
+        let is_missed = counts.iter().any(|(_, confirmed, mails)| mails < confirmed);
+        let is_repeated = counts.iter().any(|(made, _, mails)| mails > made);
+        let is_harmless =
+            counts.iter().all(|(made, confirmed, mails)| made == confirmed && made == mails && *made <= 1);
+        assert!(!is_missed || failed.contains(&"mailed"), "seed {seed}: {script}");
+        assert!(!is_repeated || failed.contains(&"mailed-once"), "seed {seed}: {script}");
+        assert!(!is_harmless || failed.iter().all(|id| !id.starts_with("mailed")), "seed {seed}: {script}");
+        missed += u32::from(is_missed);
+        repeated += u32::from(is_repeated);
+        harmless += u32::from(is_harmless && run.world.last_data_loss().is_some());
+    }
+    assert!(missed > 0 && repeated > 0 && harmless > 0, "{missed} missed, {repeated} repeated, {harmless} harmless");
 }

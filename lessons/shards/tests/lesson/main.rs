@@ -3,6 +3,7 @@
 
 mod audit;
 mod known;
+mod wipes;
 
 testkit::lesson_tests!(lesson_shards::ENTRY, lacks {
     Rules: "its rules are those of three earlier lessons",
