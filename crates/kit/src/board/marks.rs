@@ -128,7 +128,8 @@ impl Marks {
             RemedyPlace::Link(a, b) => layout.wire(a, b).beside(BUTTON_HEIGHT).at(0.5),
             // At the lower end of the wall between the sides.
             RemedyPlace::Rift => staging.partition.as_ref()?.foot(&staging.scene, layout.size)?,
-            RemedyPlace::Network => at(layout.size.x / 2.0, layout.size.y / 2.0),
+            // In a corner, since the messages cross in the middle.
+            RemedyPlace::Network => at(TAP_TARGET, layout.size.y - BUTTON_HEIGHT),
         })
     }
 }
