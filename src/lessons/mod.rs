@@ -118,7 +118,7 @@ macro_rules! lessons {
 
         /// A lesson's search with late messages.
         #[cfg(not(target_arch = "wasm32"))]
-        pub(crate) fn late_search(about: &About) -> &'static kit::session::LateSearch {
+        pub fn late_search(about: &About) -> &'static kit::session::LateSearch {
             static SEARCHES: &[&kit::session::LateSearch] = &[$(&$lesson::LATE_SEARCH,)*];
             SEARCHES[position(about.id).expect("it is one of the lessons")]
         }

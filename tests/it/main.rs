@@ -56,5 +56,6 @@ mod strip;
 mod task_conditions;
 mod timers;
 mod tokens;
+mod told;
 mod verdicts;
 mod what_if;

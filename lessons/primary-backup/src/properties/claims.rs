@@ -171,8 +171,8 @@ pub fn numbers_lost(world: &World<Store>, records: &[TraceRecord<Store>]) -> Opt
         .then(|| Text::new("a client lost the number of its last request.", "有客户端丢失了上一个请求的编号。"))
 }
 
-/// More is lost than the protocol tolerates: the views, or every copy of a record that is to be kept. If every answered
-/// write is to be kept, so is a client's request number.
+/// More is lost than the protocol tolerates: the views, every copy of a record that is to be kept, or a client's
+/// request number.
 pub fn too_much_lost<const KEEPS_ALL: bool>(
     kept: &mut Kept,
     world: &World<Store>,
@@ -184,7 +184,7 @@ pub fn too_much_lost<const KEEPS_ALL: bool>(
             false => Text::new("every disk that had a write lost it.", "存有某次写入的所有磁盘都丢失了它。"),
         });
     }
-    views_lost(world, records).or_else(|| numbers_lost(world, records).filter(|_| KEEPS_ALL))
+    views_lost(world, records).or_else(|| numbers_lost(world, records))
 }
 
 /// The view service has lost its decisions.

@@ -45,6 +45,11 @@ impl<P: Protocol> HistoryJudge<P> {
         Self { ends_promise, ..self }
     }
 
+    /// The first thing that it objects to in a whole run, even if the promise had ended by then.
+    pub fn objection<'a>(&self, records: impl Iterator<Item = &'a Record<P>>) -> Option<Text> {
+        read(self.judge, &mut Vec::new(), records)
+    }
+
     /// The judge as a property.
     pub fn into_watch(self) -> Watch<P> {
         let claim = Text::new("Clients are told what the lesson promises.", "客户端得到的答复符合本课的保证。");
@@ -67,16 +72,25 @@ impl<P: Protocol> Monitor<P> for HistoryJudge<P> {
         let Some(history) = &mut self.history else {
             return Signal::Quiet;
         };
-        for record in records {
-            if matches!(record.what, What::Invoked { .. } | What::Replied { .. }) {
-                history.push(record.clone());
-            }
-            if matches!(record.what, What::Replied { reply: Some(_), .. })
-                && let Some(why) = (self.judge)(history)
-            {
-                return Signal::Hit(why);
-            }
-        }
-        Signal::Quiet
+        read(self.judge, history, records.iter()).map_or(Signal::Quiet, Signal::Hit)
     }
+}
+
+/// Adds the requests and answers among the records to the history, until the judge objects to an answer.
+fn read<'a, P: Protocol>(
+    judge: Judge<P>,
+    history: &mut Vec<Record<P>>,
+    records: impl Iterator<Item = &'a Record<P>>,
+) -> Option<Text> {
+    for record in records {
+        if matches!(record.what, What::Invoked { .. } | What::Replied { .. }) {
+            history.push(record.clone());
+        }
+        if matches!(record.what, What::Replied { reply: Some(_), .. })
+            && let Some(why) = judge(history)
+        {
+            return Some(why);
+        }
+    }
+    None
 }

@@ -9,7 +9,9 @@ use super::start::{NOT_BOOTED, Start};
 use crate::session::lesson::history_judge;
 use crate::session::lesson::params::{EDITION, Param, ParamError, ParamKind, Params, VARIANT, span};
 use crate::session::lesson::traits::Taught;
+use crate::session::run::session::Session;
 use engine::checks::Kind;
+use engine::i18n::Text;
 use engine::internal::attempt::Attempt;
 use engine::sim::{Random, has_disks};
 use std::rc::Rc;
@@ -26,6 +28,7 @@ pub struct LateSearch {
     lesson: &'static LessonSpec,
     is_unsafe_on_purpose: fn(&Params) -> bool,
     has_history_judge: fn(&Params) -> bool,
+    objection: fn(&Session) -> Option<Text>,
     begin: fn(&Params, u64) -> Result<LateStart, ParamError>,
 }
 
@@ -42,6 +45,7 @@ impl LateSearch {
             lesson: LessonSpec::of::<L>(),
             is_unsafe_on_purpose: L::is_unsafe_on_purpose,
             has_history_judge: |params| L::history_judge(params).is_some(),
+            objection: objection::<L>,
             begin: begin::<L>,
         }
     }
@@ -82,11 +86,21 @@ impl LateSearch {
 
     /// Whether the judge of histories alone finds a violation in [`Self::run`]. `None` if these settings have no judge.
     pub fn is_history_wrong(&self, params: &Params, seed: u64) -> Result<Option<bool>, ParamError> {
-        if !(self.has_history_judge)(params) {
+        if !self.has_history_judge(params) {
             return Ok(None);
         }
         let (_, attempt) = self.attempt(params, seed, Some(history_judge::ID))?;
         Ok(Some(attempt.broke.is_some()))
+    }
+
+    /// Whether the lesson has a judge of histories in these settings.
+    pub fn has_history_judge(&self, params: &Params) -> bool {
+        (self.has_history_judge)(params)
+    }
+
+    /// What that judge objects to in a run of the lesson, even if the run has broken an assumption.
+    pub fn objection(&self, run: &Session) -> Option<Text> {
+        (self.objection)(run)
     }
 
     /// Judges all properties, or only this one.
@@ -97,6 +111,10 @@ impl LateSearch {
         let attempt = start.moment.attempt(&plan.acts, until, only);
         Ok((start, attempt))
     }
+}
+
+fn objection<L: Taught>(run: &Session) -> Option<Text> {
+    L::history_judge(run.params())?.objection(run.trace().typed::<L>().0.range(0, run.record_count()))
 }
 
 fn begin<L: Taught>(params: &Params, seed: u64) -> Result<LateStart, ParamError> {
