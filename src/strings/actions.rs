@@ -124,6 +124,8 @@ tables! {
     use_corrected: "Start again with the corrected rules", "用修正后的规则重新开始";
     rule_is_built: "Runs with a rule from the tab “Build”", "采用“搭规则”一栏中选出的规则";
     variant_is_broken: "Broken on purpose: {0}", "故意出错：{0}";
+    request_open: "A request is still open, but no answer to it is in sight. Repair a fault, or let the clock run.",
+        "还有一个请求没有结束，但暂时等不到答复。请修复一个故障，或者让时钟继续走。";
     nothing_interesting: "Nothing important will happen by itself. Send a request, or cause or repair a fault.",
         "不会自行发生重要的事。请发一个请求，或者制造、修复一个故障。";
     story_waiting: "The run has not reached this yet.", "运行还没有走到这里。";

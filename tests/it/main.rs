@@ -53,6 +53,7 @@ mod session;
 mod story;
 mod story_declarations;
 mod strip;
+mod stuck;
 mod task_conditions;
 mod timers;
 mod tokens;

@@ -178,7 +178,7 @@ fn is_unsteady_by_design(run: &mut Session, random: &mut Random) -> bool {
 }
 
 /// The time for one round of requests: a pace, and some round trips over the slowest link.
-fn round_span(run: &Session) -> Micros {
+pub fn round_span(run: &Session) -> Micros {
     let delays = run.script().0.into_iter().filter_map(|entry| match entry.input {
         Input::Link(_, LinkChange::Latency(latency)) => Some(mean_latency(latency)),
         Input::Node(_, NodeFault::Slow(late)) => Some(late),

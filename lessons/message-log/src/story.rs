@@ -57,17 +57,44 @@ impl Teaching for This {
 /// What happens to a new order. It is saved without the log, so its e-mail may come much later.
 fn shop_outlook(world: &World, lang: Lang) -> Outlook {
     let (app, database) = (world.protocol().producer(), world.protocol().database());
-    let can_save = can_talk(world, app, database);
-    let sentence = if can_save {
-        say!(lang, "P reaches DB, so it can save new orders.", "P 能联系到 DB，所以可以保存新的订单。")
-    } else {
-        say!(
+    if !can_talk(world, app, database) {
+        let sentence = say!(
             lang,
             "P and DB cannot exchange messages, so no new order is confirmed.",
             "P 与 DB 无法互通消息，所以新的订单得不到确认。"
-        )
-    };
-    Outlook::new(Some(app), sentence).promising_if(can_save)
+        );
+        return Outlook::new(Some(app), sentence);
+    }
+    let saves = say!(lang, "P reaches DB, so it can save new orders.", "P 能联系到 DB，所以可以保存新的订单。");
+    match mail_obstacle(world, lang) {
+        Some(why) => {
+            let sentence = say!(
+                lang,
+                "{saves} But no e-mail is sent for them: {why}.",
+                "{saves}但这些订单的邮件发不出去：{why}。"
+            );
+            Outlook::new(Some(app), sentence)
+        }
+        None => {
+            Outlook::new(Some(app), saves).resting_on(say!(lang, "P reaches DB.", "P 能联系到 DB。")).promising_if(true)
+        }
+    }
+}
+
+/// The first link on an event's way to the mail provider that does not work, as a clause.
+fn mail_obstacle(world: &World, lang: Lang) -> Option<&'static str> {
+    let protocol = world.protocol();
+    let reaches_log = |id: NodeId| protocol.broker_ids().any(|broker| can_talk(world, id, broker));
+    let reaches_provider = |id: NodeId| protocol.provider().is_some_and(|provider| can_talk(world, id, provider));
+    if !reaches_log(protocol.producer()) {
+        Some(lang.pick("P cannot exchange messages with the log", "P 与日志无法互通消息"))
+    } else if !protocol.consumer_ids().any(reaches_provider) {
+        Some(lang.pick("no running consumer can exchange messages with M", "没有运行中的消费者能与 M 互通消息"))
+    } else if !protocol.consumer_ids().any(reaches_log) {
+        Some(lang.pick("no running consumer can exchange messages with the log", "没有运行中的消费者能与日志互通消息"))
+    } else {
+        None
+    }
 }
 
 /// Whether the producer knows this leader, or can learn of it.

@@ -3,6 +3,7 @@
 // The unit tests run natively only.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
+mod causes;
 mod furthest;
 mod groups;
 mod history;

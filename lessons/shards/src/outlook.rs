@@ -1,12 +1,12 @@
 //! What the database can still do, given who runs and who reaches whom.
 
-use crate::groups::{Database, World, leader};
+use crate::groups::{Database, World, disk, leader};
 use crate::protocol::{ADMIN, Account, C1, Group, Status};
 use crate::view::name;
 use engine::i18n::{Lang, say};
 use engine::sim::NodeId;
 use kit::session::Outlook;
-use kit::{can_talk, join_with};
+use kit::{can_talk, is_awake, join_with};
 
 /// The servers of a group that reach another one, and so a majority.
 fn electable(world: &World, group: Group) -> Vec<NodeId> {
@@ -27,10 +27,15 @@ pub fn outlook(world: &World, lang: Lang) -> Outlook {
     Outlook::new(None, sentence).denying_if(is_denied)
 }
 
-fn without_majority(world: &World, group: Group, lang: Lang) -> String {
+/// The accounts that a group serves, as "Ann or Max".
+fn accounts_of(world: &World, group: Group, lang: Lang) -> String {
     let database = Database::of(world);
     let served = Account::ALL.into_iter().filter(|account| database.has(group, *account, Status::Serving));
-    let accounts = join_with(served.map(|account| format!("{account:?}")), lang.pick(" or ", "、"));
+    join_with(served.map(|account| format!("{account:?}")), lang.pick(" or ", "、"))
+}
+
+fn without_majority(world: &World, group: Group, lang: Lang) -> String {
+    let accounts = accounts_of(world, group, lang);
     if accounts.is_empty() {
         return say!(
             lang,
@@ -66,7 +71,38 @@ fn with_majorities(world: &World, electable: &[Vec<NodeId>; 2], lang: Lang) -> O
             say!(lang, "{facts} But no running client reaches one.", "{facts}但没有运行中的客户端能联系到它们。"),
         );
     }
+    let obstacle = |id: NodeId| missed_leader(world, id, lang).or_else(|| undecided_transfer(world, id, lang));
+    if let Some(obstacle) = lasting.into_iter().flatten().find_map(obstacle) {
+        return Outlook::new(None, facts + lang.pick(" ", "") + &obstacle);
+    }
     let sentence =
         say!(lang, "Each group has a majority, so requests can be answered.", "两个组都有多数派，请求可以得到答复。");
     Outlook::new(None, sentence).resting_on(facts).promising_if(true)
+}
+
+/// Followers pass no request on, and Raft does not replace a leader that still has its majority.
+fn missed_leader(world: &World, leader: NodeId, lang: Lang) -> Option<String> {
+    let accounts = Some(accounts_of(world, Group::of(leader)?, lang)).filter(|it| !it.is_empty())?;
+    let misses = |client: &NodeId| is_awake(world, *client) && !can_talk(world, *client, leader);
+    let clients = join_with([C1, ADMIN].into_iter().filter(misses).map(name), lang.pick(" or ", "、"));
+    if clients.is_empty() {
+        return None;
+    }
+    let leader = name(leader);
+    Some(say!(
+        lang,
+        "But {leader} cannot exchange messages with {clients}. While it leads, no request of {clients} for {accounts} is answered.",
+        "但 {leader} 与 {clients} 无法互通消息。只要它还是领导者，{clients} 有关 {accounts} 的请求就得不到答复。"
+    ))
+}
+
+fn undecided_transfer(world: &World, leader: NodeId, lang: Lang) -> Option<String> {
+    let server = world.node(leader)?.server()?;
+    let payer = Account::ALL.into_iter().find(|it| world.protocol().is_orphan(server, disk(world, leader), *it))?;
+    let leader = name(leader);
+    Some(say!(
+        lang,
+        "But {payer:?} stays locked while {leader} leads, since only the server that began the transfer may decide it.",
+        "但只要 {leader} 是领导者，{payer:?} 就一直被锁定，因为只有发起这笔转账的服务器才能做出决定。"
+    ))
 }

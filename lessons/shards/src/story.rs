@@ -4,14 +4,14 @@ mod moves;
 mod remembers;
 mod transfer;
 
-use crate::groups::{Database, Step, World, client, disk, leader};
+use crate::groups::{Database, Record, Step, World, client, disk, leader};
 use crate::protocol::{ADMIN, Account, Action, C1, Entry, Group, Message, Note, Op, Request, Shards, Status};
 use crate::view::ranges;
-use crate::{ShardsLesson as This, outlook, tasks};
+use crate::{ShardsLesson as This, causes, outlook, tasks};
 use engine::i18n::{Lang, Text};
 use engine::sim::{Input, MessageFault, Micros, NodeFault, NodeId};
 use kit::scene::Subject;
-use kit::session::{Outlook, Teaching, TrialRequest};
+use kit::session::{Cause, Outlook, Teaching, TrialRequest};
 use kit::{ask, find_in_notes, is_down};
 
 type Script = kit::session::story::Script<Shards>;
@@ -34,6 +34,9 @@ impl Teaching for This {
 
     fn outlook(world: &World, lang: Lang) -> Option<Outlook> {
         Some(outlook::outlook(world, lang))
+    }
+    fn further_causes(shards: &Shards, notes: &[&Record]) -> Vec<Cause> {
+        causes::further_causes(shards, notes)
     }
     fn trial_request(_: &Shards) -> Option<TrialRequest<Shards>> {
         Some(TrialRequest::new(("request", "请求"), |_| true))

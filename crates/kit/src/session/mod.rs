@@ -41,7 +41,7 @@ pub use api::views::{
     Advance, Ahead, Answer, BranchInfo, EventKind, EventRow, FaultSpan, HandlerView, PredictionView, PropertyView,
     SpaceTime, SpaceTimeArrow, Status, StoryView, Tally, TaskView, TimelineMark,
 };
-pub use lesson::aftermath::{Aftermath, Conclusion};
+pub use lesson::aftermath::{Aftermath, Cause, Conclusion};
 pub use lesson::declarations::{
     About, Backdrop, Breakage, Handled, LieChoice, MarkKind, NodeView, Place, Prediction, Refutation, RequestChoice,
     Returned, Role, Stage, StoryStep, Task, Track, ViewRow, Without,

@@ -203,7 +203,7 @@ impl Shards {
     }
 
     /// Whether this server leaves an undecided transfer to the one that began it.
-    fn is_orphan(&self, server: &Server, disk: &Disk, account: Account) -> bool {
+    pub(crate) fn is_orphan(&self, server: &Server, disk: &Disk, account: Account) -> bool {
         if !self.variants.has(Variant::LoneCoordinator) {
             return false;
         }

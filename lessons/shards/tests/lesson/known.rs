@@ -109,3 +109,26 @@ fn each_playground_starts_as_described_on_both_sides() {
         }
     }
 }
+
+#[test]
+fn why_has_the_step_at_which_each_missing_rule_mattered() {
+    let expected: [(&str, &[&str]); 6] = [
+        ("freeze-in-memory", &["only in its memory"]),
+        ("prepare-in-memory", &["only in its memory"]),
+        ("answers-stay", &["books 5 for Max, who has 105", "freezes Max", "has stayed behind", "who has 110"]),
+        ("lock-stays", &["locks Zoe", "freezes Zoe", "The lock has stayed behind"]),
+        ("old-install", &["deletes its frozen copy", "from an earlier move"]),
+        ("late-prepare", &["and has 130", "already had its outcome", "and has 160"]),
+    ];
+    for (variant, parts) in expected {
+        let stored = crate::TESTED.stored_runs().iter().find(|it| it.name == format!("variant.{variant}")).unwrap();
+        let run = (ENTRY.open_link)(&stored.link).unwrap();
+        let violation = run.properties().into_iter().find_map(|it| match it.verdict {
+            engine::checks::Verdict::Violated(mark, _) => Some(mark.record),
+            _ => None,
+        });
+        let rows = Vec::from_iter(run.why(violation.unwrap(), engine::i18n::Lang::En).into_iter().map(|row| row.words));
+        let mut rest = rows.iter();
+        assert!(parts.iter().all(|part| rest.any(|row| row.contains(part))), "{variant}: {rows:#?}");
+    }
+}

@@ -76,9 +76,11 @@ pub fn go_to_next_event(player: &mut RunPlayer) {
 /// Says why the run cannot move on.
 pub fn explain_standstill(player: &mut RunPlayer) {
     let strings = player.strings();
+    let last_request = player.run.borrow().history(1, player.lang).pop();
     let text = match player.run.borrow().status() {
         status if status.at_limit => strings.at_limit,
         status if status.next_at.is_none() => strings.nothing_left,
+        _ if last_request.is_some_and(|it| it.ended.is_none()) => strings.actions().request_open,
         _ => strings.actions().nothing_interesting,
     };
     player.outbox.notify(NoticeKind::Info, text);

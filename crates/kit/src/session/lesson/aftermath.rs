@@ -1,6 +1,6 @@
 //! What a lesson is given to explain how things stand after a fault, and what it returns.
 
-use engine::i18n::Lang;
+use engine::i18n::{Lang, Text};
 use engine::sim::{NodeId, Protocol, Record, RecordId, What, World};
 
 /// A run since the learner's last fault: see [`crate::session::Teaching::reason`].
@@ -61,4 +61,13 @@ impl From<String> for Conclusion {
     fn from(sentence: String) -> Self {
         Self { sentence, credited: Vec::new() }
     }
+}
+
+/// An event that *Why?* adds to the causes of a violation: see [`crate::session::Teaching::further_causes`].
+#[derive(Clone, PartialEq, Debug)]
+pub struct Cause {
+    /// The event.
+    pub record: RecordId,
+    /// A sentence on what went wrong there, if the event's own words do not say it.
+    pub remark: Option<Text>,
 }

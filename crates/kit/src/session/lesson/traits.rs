@@ -1,7 +1,7 @@
 //! The five traits that a lesson implements: its set-up, picture, wording, claims and teaching. A lesson is a type
 //! without a value; each trait is implemented in one file of its folder.
 
-use super::aftermath::{Aftermath, Conclusion};
+use super::aftermath::{Aftermath, Cause, Conclusion};
 use super::declarations::{
     About, Backdrop, Breakage, Gauge, Handled, LieChoice, MarkKind, NodeView, Place, Prediction, ReadStatedTask,
     Refutation, Role, Story, StoryStep, Task, Track, Without,
@@ -507,6 +507,13 @@ pub trait Teaching: Lesson {
     fn reason(aftermath: &Aftermath<'_, Self::P>, lang: Lang) -> Option<Conclusion> {
         let _ = (aftermath, lang);
         None
+    }
+
+    /// The causes of a violation that reach it through a node's state, and so through no chain of messages and timers.
+    /// `notes` has the run's latest records of notes, up to the violation.
+    fn further_causes(protocol: &Self::P, notes: &[&Record<Self::P>]) -> Vec<Cause> {
+        let _ = (protocol, notes);
+        Vec::new()
     }
 
     /// Where load is the subject: the figures that a fault moves, always the same ones in the same order. Free play

@@ -16,6 +16,7 @@ mod poor_links;
 pub(super) mod reasons;
 pub(super) mod report;
 pub(super) mod sentences;
+mod stuck;
 mod title;
 mod trial;
 pub(super) mod tried_outlook;

@@ -11,7 +11,7 @@ use crate::session::world::trace::AnyEvent;
 use engine::i18n::{Lang, say};
 use engine::sim::{LossReason, RecordId};
 
-/// How many of the latest records `latest_request` reads. It is called in every frame.
+/// How many of the latest records `latest_requests` reads. It is called in every frame.
 const RECORDS_MAX: u32 = 50_000;
 /// How many of the latest requests it considers.
 const REQUESTS_MAX: usize = 16;
@@ -41,16 +41,23 @@ pub(super) fn conclusion(run: &Session, fault: Gesture, trials: &Trials, lang: L
         // What keeps clients waiting matters more than how an earlier step came about.
         None if trials.has_obstacle() => return None,
         None if trials.is_stuck() => trials.with_findings(run, words, &[], lang),
-        None => words + &trials.links(Narrator { run, lang }).map_or_else(String::new, |it| format!(" {it}")),
+        None => {
+            let more = [trials.what_is_stuck(run, lang), trials.links(Narrator { run, lang })];
+            more.into_iter().flatten().fold(words, |all, sentence| format!("{all} {sentence}"))
+        }
     };
     Some(Conclusion { sentence: fix_spacing(sentence.trim_end()), credited }).filter(|it| !it.sentence.is_empty())
+}
+
+pub(super) fn latest_requests(run: &Session, lang: Lang) -> Vec<Operation> {
+    run.history_from(run.state.at.records.saturating_sub(RECORDS_MAX), REQUESTS_MAX, lang)
 }
 
 /// Describes one request. If any began at or after `step`, only those are considered. In order of preference, it is: a
 /// newer request that has waited for longer than the system's recovery time; the last to end since `step`; one that
 /// still waits.
 pub(super) fn latest_request(run: &Session, step: u32, lang: Lang) -> Option<String> {
-    let mut history = run.history_from(run.state.at.records.saturating_sub(RECORDS_MAX), REQUESTS_MAX, lang);
+    let mut history = latest_requests(run, lang);
     if history.last().is_some_and(|it| it.invoked.step >= step) {
         history.retain(|it| it.invoked.step >= step);
     }

@@ -7,20 +7,20 @@ use crate::session::run::future::{Future, Halt, rounded_down};
 use crate::session::run::session::Session;
 use crate::session::world::trial::{AnyTrialRequest, Sign};
 use engine::i18n::{Lang, Text};
-use engine::sim::{Input, Micros, NodeId, Power, RecordId};
+use engine::sim::{Input, Micros, NodeId, RecordId};
 
 /// Clients whose links are alike may still differ, as in the replica that they use. Up to this many are tried anyway.
 const ALIKE_CLIENTS_MAX: usize = 3;
 const COPIES_MAX: usize = 6;
 /// A copy's time is divided into this many intervals. The first `REQUESTS` of them begin with a request.
-const INTERVALS: u64 = 10;
-const REQUESTS: u64 = 8;
+pub(super) const INTERVALS: u64 = 10;
+pub(super) const REQUESTS: u64 = 8;
 /// Service is steady with this many successes, if fewer requests than that were sent after the last of them.
 const STEADY_SUCCESSES: u64 = 3;
 /// Steady service may begin with failures, but has at most this many after its first success.
 const RELAPSES_MAX: u64 = 1;
 /// A copy that ends within so many rounds has had too little time to show that nothing succeeds.
-const ROUNDS_MIN: u64 = 3;
+pub(super) const ROUNDS_MIN: u64 = 3;
 
 /// How a client was served, from worst to best.
 #[derive(Copy, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -201,10 +201,7 @@ impl Tally {
 fn senders(run: &Session, request: &dyn AnyTrialRequest) -> Vec<Sender> {
     let (world, network) = (&run.state.world, run.state.world.network());
     let mut requests = request.requests(&run.state);
-    requests.retain(|(id, payload)| {
-        let runs = world.condition(*id).is_some_and(|it| matches!(it.power, Power::Up));
-        runs && world.check(&Input::Request(*id, payload.clone())).is_ok()
-    });
+    requests.retain(|(id, payload)| run.is_running(*id) && world.check(&Input::Request(*id, payload.clone())).is_ok());
     let links = |from, to| (network.cut(from, to).is_some(), network.settings(from, to));
     let are_alike = |one, other| {
         let mut servers = world.ids().filter(|id| world.is_server(*id));

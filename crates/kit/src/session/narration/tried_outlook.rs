@@ -1,14 +1,15 @@
 //! Holds a lesson's outlook against a `Trial`. A promise or denial of progress that the trial does not bear out gives way
-//! to what was seen in it.
+//! to what was seen in it. So does a promise while something else is stuck.
 
 use super::poor_links::{Mention, Worst};
 use super::sentences::{Narrator, fix_spacing};
+use super::stuck::{Probes, Stuck};
 use super::trial::{Evidence, Served, Trial};
 use crate::session::lesson::outlook::{Outlook, Progress};
 use crate::session::run::session::Session;
 use crate::session::view::fault_labels::short;
 use engine::i18n::{Lang, say};
-use engine::sim::NodeId;
+use engine::sim::{Micros, NodeId};
 
 /// Keeps a trial up to date with a run that moves, but gets no new act.
 #[derive(Default)]
@@ -19,6 +20,9 @@ pub(super) struct Trials {
     evidence: Option<Evidence>,
     /// Whether the lesson has no trial request.
     is_absent: bool,
+    probes: Option<Probes>,
+    /// What the last probes have found, and when they set out.
+    stuck: Option<(Stuck, Micros)>,
 }
 
 impl Trials {
@@ -44,7 +48,65 @@ impl Trials {
                 },
             }
         }
+        self.probe(run, time_to_stop)
+    }
+
+    fn probe(&mut self, run: &Session, time_to_stop: &dyn Fn() -> bool) -> bool {
+        let is_within = |from: Micros, span: u64| (from..=from + Micros(span)).contains(&run.now);
+        let span = run.span().0;
+        self.stuck.take_if(|(_, from)| !is_within(*from, span));
+        self.probes.take_if(|it| !is_within(it.from, span));
+        // Where nobody is served, the outlook or the trial says so.
+        let needs_none = self.is_stuck() || self.progress == Some(Progress::Denied);
+        if needs_none {
+            self.stuck = None;
+        }
+        if needs_none || self.stuck.as_ref().is_some_and(|(_, from)| is_within(*from, span / 2)) {
+            return true;
+        }
+        if !self.probes.get_or_insert_with(|| Probes::new(run)).work(time_to_stop) {
+            return false;
+        }
+        self.stuck = self.probes.take().map(|it| (it.stuck, it.from));
         true
+    }
+
+    /// Whether something is stuck although some new requests succeed.
+    fn is_partly_stuck(&self) -> bool {
+        self.stuck.as_ref().is_some_and(|(stuck, _)| stuck.is_any())
+    }
+
+    /// Whether that is the request of a client of which the trial says already that it is not served.
+    fn has_unserved_stuck_client(&self) -> bool {
+        let Some(((client, _), evidence)) =
+            self.stuck.as_ref().and_then(|it| it.0.unanswered).zip(self.evidence.as_ref())
+        else {
+            return false;
+        };
+        evidence.best() == Some(Served::Steadily) && evidence.served(Served::Never).next() == Some(client)
+    }
+
+    /// A sentence on what is stuck. A request says more than the promise that it keeps pending.
+    pub(super) fn what_is_stuck(&self, run: &Session, lang: Lang) -> Option<String> {
+        let (stuck, _) = self.stuck.as_ref()?;
+        let Some((client, invoked)) = stuck.unanswered else {
+            let name = stuck.overdue.as_ref()?.get(lang);
+            return Some(say!(lang, "The promise “{name}” is still not kept.", "“{name}”这个承诺仍未兑现。"));
+        };
+        let (client, (request, _)) = (Narrator { run, lang }.name(client), run.trace().request(invoked, lang)?);
+        Some(if run.has_lossy_link() {
+            say!(
+                lang,
+                "{client} may get no answer to “{request}”, even if it asks again.",
+                "即使重发，{client} 的“{request}”也可能得不到答复。"
+            )
+        } else {
+            say!(
+                lang,
+                "For now, {client} gets no answer to “{request}”, even if it asks again.",
+                "即使重发，{client} 的“{request}”目前也得不到答复。"
+            )
+        })
     }
 
     /// The outlook as the account says it. `None` if there is none, or nothing of it can be said before the trial ends.
@@ -67,6 +129,8 @@ impl Trials {
             outlook = Outlook { progress: Progress::Unstated, sentence, named: Vec::new(), ..outlook };
         }
         if outlook.progress != Progress::Denied {
+            let stuck = self.what_is_stuck(run, lang).filter(|_| !self.has_unserved_stuck_client());
+            outlook.sentence = joined(outlook.sentence, stuck, lang);
             outlook.sentence = self.with_findings(run, outlook.sentence, &outlook.named, lang);
         }
         outlook.sentence = fix_spacing(&outlook.sentence);
@@ -74,6 +138,9 @@ impl Trials {
     }
 
     fn bears_out(&self, run: &Session, progress: Progress) -> bool {
+        if progress == Progress::Promised && (self.stuck.is_none() || self.is_partly_stuck()) {
+            return false;
+        }
         let Some(evidence) = &self.evidence else { return self.is_absent || progress == Progress::Unstated };
         // An outlook allows for the clients that crashes and cuts leave unserved, but knows nothing of poor links.
         let misses_a_client = || evidence.served(Served::Never).count() > 0 && Worst::of(run, Mention::Any).is_some();

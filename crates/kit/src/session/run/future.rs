@@ -6,7 +6,7 @@
 use super::session::Session;
 use crate::session::api::limits::WORK_STRIDE;
 use crate::session::view::fault_labels::mean_latency;
-use engine::sim::Micros;
+use engine::sim::{Micros, NodeId, Power};
 
 const STEPS_MAX: u32 = 20_000;
 const WORK_MAX: u64 = 2 * WORK_STRIDE;
@@ -23,7 +23,7 @@ pub(crate) enum Halt {
     Exhausted,
 }
 
-/// A copy of a run that has no verdicts, since the monitors take much of a step's time.
+/// A copy of a run.
 pub(crate) struct Future {
     pub run: Session,
     steps_left: u32,
@@ -42,8 +42,13 @@ impl Future {
         Self::new(copy)
     }
 
+    /// It has no verdicts, since the monitors take much of a step's time.
     pub fn new(mut run: Session) -> Self {
         run.state.world.drop_monitors();
+        Self::monitored(run)
+    }
+
+    pub fn monitored(run: Session) -> Self {
         Self { steps_left: STEPS_MAX, work_max: run.state.work() + WORK_MAX, run }
     }
 
@@ -80,6 +85,10 @@ impl Session {
 
     pub(crate) fn span(&self) -> Micros {
         rounded_down(Micros(self.round().0.saturating_mul(ROUNDS_PER_SPAN)))
+    }
+
+    pub(crate) fn is_running(&self, id: NodeId) -> bool {
+        self.state.world.condition(id).is_some_and(|it| matches!(it.power, Power::Up))
     }
 
     /// Whether some link loses messages by chance, so that a request at another moment may fare otherwise.

@@ -227,7 +227,8 @@ impl Session {
         Advance::Budget
     }
 
-    /// Runs on to the next event that leaves a mark on the timeline, at most `steps_max` steps.
+    /// Runs on to the next event that leaves a mark on the timeline, or else to the end of a request, at most `steps_max`
+    /// steps.
     pub fn next_interesting(&mut self, steps_max: u32) -> bool {
         let found = self.interesting(steps_max);
         let steps = found.map_or(0, |(step, _)| step - self.state.at.steps);

@@ -274,7 +274,7 @@ impl Session {
 
     /// The step count and the time at which [`Session::next_interesting`] would stop.
     pub fn interesting(&self, steps_max: u32) -> Option<(u32, Micros)> {
-        let mut ahead = self.state.clone();
+        let (mut ahead, mut request_end) = (self.state.clone(), None);
         for steps in 0..steps_max {
             let violations = ahead.at.violations;
             let is_end = ahead.is_at_limit()
@@ -282,13 +282,16 @@ impl Session {
                 || !ahead.step(&self.branch().script);
             let here = (ahead.at.steps, ahead.at.now);
             if is_end {
-                return (steps > 0).then_some(here);
+                return request_end.or((steps > 0).then_some(here));
             }
             if ahead.world.is_marked() || ahead.at.violations > violations {
                 return Some(here);
             }
+            if ahead.world.ended_request() {
+                request_end.get_or_insert(here);
+            }
         }
-        None
+        request_end
     }
 
     /// Goes to the moment right after `steps` steps, or as near to it as the run gets.

@@ -9,8 +9,10 @@
 //! A record's `blame` is the fault that made it happen, if any.
 
 use super::session::Session;
-use crate::session::api::views::{EventKind, EventRow};
+use crate::session::api::views::{EventKind, EventRow, PropertyView};
+use crate::session::lesson::aftermath::Cause;
 use crate::session::world::trace::{AnyEvent, AnyRecord, Trace};
+use engine::checks::Verdict;
 use engine::i18n::Lang;
 use engine::sim::{Input, MessageFault, Micros, NodeFault, RecordId};
 
@@ -48,8 +50,18 @@ impl Session {
         for loss in self.losses(id, lang) {
             loss.add_to_chain(trace, id, &mut found);
         }
+        let further = self.further_causes(id);
+        for cause in &further {
+            insert(&mut found, cause.record);
+        }
         let records = found.into_iter().rev().filter_map(|id| trace.head(id));
         let mut rows: Vec<EventRow> = records.map(|record| self.row(&record, lang)).collect();
+        for row in &mut rows {
+            if let Some(remark) = further.iter().find(|it| it.record == row.id).and_then(|it| it.remark.as_ref()) {
+                row.words += lang.pick(". ", "。");
+                row.words += remark.get(lang);
+            }
+        }
         // Keep the end of the chain: count changes of text from the back, and cut where they reach the limit.
         let mut different = 0;
         let reaches_limit = |pair: &[EventRow]| {
@@ -58,6 +70,16 @@ impl Session {
         };
         let left_out = rows.windows(2).rposition(reaches_limit);
         rows.split_off(left_out.map_or(0, |index| index + 1))
+    }
+
+    /// What the lesson adds, if a property is violated at this record.
+    fn further_causes(&self, id: RecordId) -> Vec<Cause> {
+        let is_violated_here =
+            |it: &PropertyView| matches!(&it.verdict, Verdict::Violated(mark, _) if mark.record == id);
+        if !self.properties().iter().any(is_violated_here) {
+            return Vec::new();
+        }
+        self.state.world.further_causes(self.trace(), id.0.saturating_sub(RECORDS_MAX)..id.0 + 1)
     }
 
     /// The losses behind the timers among a record's causes: one for each fault, the nearest to the record first.

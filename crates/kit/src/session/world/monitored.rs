@@ -47,6 +47,8 @@ pub(crate) trait MonitoredWorld: WorldView + Any {
     fn keep(&mut self, trace: &mut dyn Trace, landmarks: &mut Landmarks);
     /// Whether the last step leaves a mark on the timeline.
     fn is_marked(&self) -> bool;
+    /// Whether a client's request ended in the last step.
+    fn ended_request(&self) -> bool;
     /// Whether the last step sent a message that a reader would follow.
     fn sent_notable_message(&self) -> bool;
     /// An estimate of its memory after this many requests, in units of `WEIGHT_UNIT_BYTES`.
@@ -313,6 +315,10 @@ impl<L: Taught> MonitoredWorld for Typed<L> {
 
     fn is_marked(&self) -> bool {
         self.records.iter().any(|record| mark_of::<L>(record).is_some())
+    }
+
+    fn ended_request(&self) -> bool {
+        self.records.iter().any(|record| matches!(record.what, What::Replied { .. }))
     }
 
     fn sent_notable_message(&self) -> bool {

@@ -11,7 +11,9 @@ use crate::session::lesson::traits::{MessageOf, Taught};
 use core::any::Any;
 use core::hash::{Hash, Hasher};
 use engine::i18n::Lang;
-use engine::sim::{Input, LossReason, MessageId, Micros, NodeId, Protocol, Record, RecordId, What, extend_digest};
+use engine::sim::{
+    Input, LossReason, MessageId, Micros, NodeId, Payload, Protocol, Record, RecordId, What, extend_digest,
+};
 use xxhash_rust::xxh64::Xxh64;
 
 /// What a client got in the end: see [`crate::session::Wording::serves`].
@@ -126,6 +128,8 @@ pub(crate) trait Trace: Any {
     fn bytes(&self, id: RecordId) -> Option<usize>;
     /// A request in words, and as exports have it.
     fn request(&self, id: RecordId, lang: Lang) -> Option<(String, String)>;
+    /// A request as an input has it.
+    fn payload(&self, id: RecordId) -> Option<Payload>;
     /// A reply in words, and what it means in exports.
     fn reply(&self, id: RecordId, lang: Lang) -> Option<(String, Option<Returned>)>;
     /// What the client got from the record that ends its request.
@@ -260,6 +264,13 @@ impl<L: Taught> Trace for Typed<L> {
     fn request(&self, id: RecordId, lang: Lang) -> Option<(String, String)> {
         match &self.0.get(id)?.what {
             What::Invoked { request, .. } => Some((L::request(request, lang), L::export_request(request))),
+            _ => None,
+        }
+    }
+
+    fn payload(&self, id: RecordId) -> Option<Payload> {
+        match &self.0.get(id)?.what {
+            What::Invoked { request, .. } => Some(Payload::of(request)),
             _ => None,
         }
     }

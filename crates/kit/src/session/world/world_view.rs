@@ -8,7 +8,7 @@ use super::trace::Trace;
 use super::trial::{AnyTrialRequest, TypedTrialRequest};
 use crate::scene::{Chart, Fact, Glance, Lamp, LogRow, NodeKind, SceneSet, Site};
 use crate::session::api::views::PropertyView;
-use crate::session::lesson::aftermath::{Aftermath, Conclusion};
+use crate::session::lesson::aftermath::{Aftermath, Cause, Conclusion};
 use crate::session::lesson::declarations::{Backdrop, Gauge, Handled, LieChoice, NodeView, RequestChoice};
 use crate::session::lesson::harm::Harm;
 use crate::session::lesson::logs::LogWords;
@@ -97,6 +97,7 @@ pub(crate) trait WorldView {
         dropped: Option<RecordId>,
         lang: Lang,
     ) -> Option<Conclusion>;
+    fn further_causes(&self, trace: &dyn Trace, records: Range<u32>) -> Vec<Cause>;
     fn playground(&self, params: &Params) -> Option<Box<dyn AnyPlayground>>;
     fn promises(&self) -> &'static [Promise];
     /// The words of the table of logs, and whether it is open at first.
@@ -242,6 +243,12 @@ impl<L: Taught> WorldView for Typed<L> {
         let [earlier, records] =
             [records.start..fault, fault..records.end].map(|it| trace.range(it.start, it.end).collect());
         L::reason(&Aftermath { world: &self.world, records, earlier, dropped }, lang)
+    }
+
+    fn further_causes(&self, trace: &dyn Trace, records: Range<u32>) -> Vec<Cause> {
+        let records = trace.typed::<L>().0.range(records.start, records.end);
+        let notes = Vec::from_iter(records.filter(|record| matches!(record.what, What::Noted { .. })));
+        L::further_causes(self.world.protocol(), &notes)
     }
 
     fn playground(&self, params: &Params) -> Option<Box<dyn AnyPlayground>> {
