@@ -170,10 +170,10 @@ pub static PARAMS: [Param; 24] = [
         label: ("Silence allowed", "失联宽限期"),
         help: ("The value used is at least three resync periods.", "实际取值至少为重新同步周期的三倍。")),
     param!("rule", built of RULES),
-    param!(edition, newest: 3,
+    param!(edition, newest: 4,
         help: (
-            "In editions 1 and 2, an old heartbeat can bring back a host that was declared lost, and a slow supervisor may never finish stopping. In edition 1, the kubelet also overlooks an answer if its next probe is fired before the timeout.",
-            "在第 1、2 版中，旧的心跳可能撤销主机已报废的宣告，缓慢的监督者也可能永远停不下来。在第 1 版中，如果下次探测在超时之前被触发，kubelet 还会漏掉已收到的答复。",
+            "In editions 1 to 3, a copy of a probe makes a sound worker say that it is not ready. In editions 1 and 2, an old heartbeat can bring back a host that was declared lost, and a slow supervisor may never finish stopping. In edition 1, the kubelet also overlooks an answer if its next probe is fired before the timeout.",
+            "在第 1 至 3 版中，探测的副本会让正常的进程回答自己尚未就绪。在第 1、2 版中，旧的心跳可能撤销主机已报废的宣告，缓慢的监督者也可能永远停不下来。在第 1 版中，如果下次探测在超时之前被触发，kubelet 还会漏掉已收到的答复。",
         )),
 ];
 

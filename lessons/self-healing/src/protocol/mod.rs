@@ -129,6 +129,7 @@ pub struct Healing {
     pub variants: Variants<Variant>,
     /// In edition 1, a round of probes that ends without its timeout loses its answers. Before edition 3, a heartbeat of
     /// any age withdraws the verdict that its host is lost, and a repeated kill restarts the timer for repetitions.
+    /// Before edition 4, a copy of a probe counts as the next one.
     pub edition: Edition,
 }
 

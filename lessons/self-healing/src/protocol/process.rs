@@ -58,6 +58,14 @@ pub struct Process {
     pub pinging: bool,
     /// The times of a supervisor's recent restarts.
     pub restarts: Vec<Micros>,
+    last_probe: Option<Answered>,
+}
+
+/// What a process has answered to the probe of a round.
+#[derive(Copy, Clone, PartialEq, Eq, Hash, Debug)]
+struct Answered {
+    round: Micros,
+    ready: bool,
 }
 
 /// The state of a process as its parent knows it.
@@ -231,12 +239,17 @@ impl Healing {
             (Phase::Running, CRASHES) => self.crash(process, disk, cx),
             (Phase::Running, HANGS) => process.phase = Phase::Hung,
             (Phase::Running, _) => {
-                // The database is reachable if it has answered the ping of the previous probe.
-                let ready = !process.pinging;
+                // The database is reachable if it has answered the ping of the previous probe. A copy of that probe
+                // comes too soon to tell, and gets the same answer.
+                let repeated = process.last_probe.filter(|last| last.round == round && !self.edition.is_before(4));
+                let ready = repeated.map_or(!process.pinging, |last| last.ready);
                 let live = ready || !self.variants.has(Variant::DependencyInLiveness);
                 cx.send(self.kubelet(), Message::Health { round, live, ready });
-                process.pinging = true;
-                cx.send(self.database(), Message::Ping);
+                if repeated.is_none() {
+                    process.last_probe = Some(Answered { round, ready });
+                    process.pinging = true;
+                    cx.send(self.database(), Message::Ping);
+                }
             }
             _ => {}
         }

@@ -3,7 +3,7 @@
 use engine::checks::Verdict;
 use kit::Setting;
 use lesson_self_healing::SelfHealingLesson;
-use lesson_self_healing::protocol::STORE;
+use lesson_self_healing::protocol::{Message, STORE};
 
 const PROBES: Setting = ("mode", 1);
 const RECONCILE: Setting = ("mode", 2);
@@ -69,4 +69,17 @@ fn a_slow_supervisor_repeats_a_lost_kill_from_the_third_edition_on() {
         let found = verdict(&[("edition", edition)], script, "up-again");
         assert_eq!(matches!(found, Verdict::Witnessed(..)), has_settled);
     }
+}
+
+#[test]
+fn a_copy_of_a_probe_takes_no_worker_out_of_service() {
+    let says_unready = |edition| {
+        let run = testkit::played::<SelfHealingLesson>(
+            &[PROBES, ("edition", edition)],
+            1,
+            "300ms duplication K>P1 100%; 20s end",
+        );
+        run.sent().any(|message| matches!(message, Message::Health { ready: false, .. }))
+    };
+    assert_eq!([3, 4].map(says_unready), [true, false]);
 }
