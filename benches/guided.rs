@@ -7,8 +7,7 @@
 
 use cpu_time::ThreadTime;
 use netsplit::lessons::{self, Entry};
-use netsplit::session::{FuzzOutcome, ParamError, Params};
-use netsplit::sim::DiskFault;
+use netsplit::session::{ParamError, Params, Search};
 
 const FINDS: usize = 20;
 /// As `netsplit fuzz --minimise` has it.
@@ -31,17 +30,19 @@ const VARIANTS: [(&str, &str); 11] = [
 ];
 
 /// One search of one variant.
-struct Search {
-    fuzz: fn(&Params, u64, &[DiskFault]) -> Result<FuzzOutcome, ParamError>,
+struct Timed {
+    search: Search,
     next_seed: u64,
     seconds: f64,
     failing_seeds: Vec<u64>,
 }
 
-impl Search {
-    fn find(&mut self, params: &Params) {
+impl Timed {
+    fn find(&mut self, entry: &Entry, params: &Params) {
         let start = ThreadTime::now();
-        let fails = |seed: &u64| (self.fuzz)(params, *seed, &[]).expect("the settings are allowed").violation.is_some();
+        let fails = |seed: &u64| {
+            entry.searches.run(&self.search, params, *seed).expect("the settings are allowed").violation.is_some()
+        };
         let seed = (self.next_seed..u64::MAX).find(fails).expect("the variant is broken");
         self.seconds += start.elapsed().as_secs_f64();
         self.failing_seeds.push(seed);
@@ -56,21 +57,26 @@ fn main() {
     for (lesson, variant) in VARIANTS {
         let entry = lessons::find(lesson).expect("the lesson is there");
         let params = settings(entry, variant);
-        let new = |fuzz| Search { fuzz, next_seed: first_seed, seconds: 0.0, failing_seeds: Vec::new() };
-        let (mut usual, mut guided) = (new(entry.fuzz_disks), new(entry.fuzz_guided));
+        let new = |search| Timed { search, next_seed: first_seed, seconds: 0.0, failing_seeds: Vec::new() };
+        let (mut usual, mut guided) = (new(Search::USUAL), new(Search::GUIDED));
         for _ in 0..FINDS {
-            usual.find(&params);
-            guided.find(&params);
+            usual.find(entry, &params);
+            guided.find(entry, &params);
         }
         let ratio = usual.seconds / guided.seconds;
         let [usual_ms, guided_ms] = [&usual, &guided].map(|search| search.seconds * 1e3 / FINDS as f64);
         println!("{:<30} {usual_ms:>9.0} {guided_ms:>9.0} {ratio:>7.2}", format!("{lesson} {variant}"));
         ratios.push(ratio);
         if variant == FIGURE_8 {
-            let acts = |minimise: fn(&Params, u64, &[DiskFault], u32) -> _, search: &Search| {
-                median_acts(search.failing_seeds.iter().map(|seed| minimise(&params, *seed, &[], SHRINK_MAX)))
+            let acts = |timed: &Timed| {
+                median_acts(
+                    timed
+                        .failing_seeds
+                        .iter()
+                        .map(|seed| entry.searches.minimise(&timed.search, &params, *seed, SHRINK_MAX)),
+                )
             };
-            let (usual, guided) = (acts(entry.minimise, &usual), acts(entry.minimise_guided, &guided));
+            let (usual, guided) = (acts(&usual), acts(&guided));
             println!("{:<30} {usual:>9} {guided:>9}", "  its acts, shrunk, median");
         }
     }

@@ -116,20 +116,6 @@ macro_rules! lessons {
             Some(FETCHES[position(id)?]())
         }
 
-        /// A lesson's search with late messages.
-        #[cfg(not(target_arch = "wasm32"))]
-        pub fn late_search(about: &About) -> &'static kit::session::LateSearch {
-            static SEARCHES: &[&kit::session::LateSearch] = &[$(&$lesson::LATE_SEARCH,)*];
-            SEARCHES[position(about.id).expect("it is one of the lessons")]
-        }
-
-        /// A lesson's search with lasting faults.
-        #[cfg(not(target_arch = "wasm32"))]
-        pub fn lasting_search(about: &About) -> &'static kit::session::LastingSearch {
-            static SEARCHES: &[&kit::session::LastingSearch] = &[$(&$lesson::LASTING_SEARCH,)*];
-            SEARCHES[position(about.id).expect("it is one of the lessons")]
-        }
-
         /// Every lesson. A page that is split into chunks holds only those that were fetched.
         #[cfg(not(feature = "split"))]
         pub fn all() -> &'static [Entry] {

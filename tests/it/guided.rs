@@ -2,6 +2,7 @@
 
 use netsplit::checks::Verdict;
 use netsplit::lessons::{self, Entry, raft::RaftLesson};
+use netsplit::session::Search;
 use netsplit::session::{Cleared, HuntAsk, HuntEnd, Hunter, Params};
 use netsplit::sim::{Input, Micros, NodeFault, NodeId};
 
@@ -20,15 +21,15 @@ fn assert_link_violates(entry: &Entry, link: &str, property: &str) {
 #[test]
 fn figure_8_is_found_where_the_plans_find_nothing_and_shrinks_to_a_dozen_acts() {
     let (entry, params) = figure_8();
-    let fails = |seed: &u64| (entry.fuzz_guided)(&params, *seed, &[]).unwrap().violation.is_some();
+    let fails = |seed: &u64| entry.searches.run(&Search::GUIDED, &params, *seed).unwrap().violation.is_some();
     let seeds = Vec::from_iter((0..150).filter(fails).take(5));
     assert_eq!(seeds.len(), 5, "{seeds:?}");
     let mut acts = Vec::new();
     for seed in seeds {
-        assert_eq!((entry.fuzz)(&params, seed).unwrap().violation, None);
-        let found = (entry.fuzz_guided)(&params, seed, &[]).unwrap().violation.unwrap();
+        assert_eq!(entry.searches.run(&Search::USUAL, &params, seed).unwrap().violation, None);
+        let found = entry.searches.run(&Search::GUIDED, &params, seed).unwrap().violation.unwrap();
         assert_link_violates(entry, &found.link.unwrap(), found.property);
-        let small = (entry.minimise_guided)(&params, seed, &[], 1_000).unwrap().unwrap().violation;
+        let small = entry.searches.minimise(&Search::GUIDED, &params, seed, 1_000).unwrap().unwrap().violation;
         assert_link_violates(entry, &small.link.unwrap(), found.property);
         acts.push(small.acts);
     }

@@ -4,6 +4,7 @@
 use netsplit::checks::Verdict;
 use netsplit::i18n::Lang;
 use netsplit::lessons::{self, Entry};
+use netsplit::session::Search;
 use netsplit::session::{HuntAsk, HuntEnd, HuntReport, HuntStop, Params, Session, Unjudged};
 use netsplit::sim::{DiskFault, Input, LinkChange, LinkTo, MessageFault, Micros, NodeFault, NodeId};
 
@@ -136,7 +137,7 @@ fn a_correct_protocol_is_waited_for_until_its_line_is_worked_off() {
     let params = Params::defaults(entry.params).with_each(entry.params, &busy);
     let params = params.expect("the parameters are there");
     for seed in [4, 5] {
-        let outcome = (entry.fuzz)(&params, seed).expect("they are allowed");
+        let outcome = entry.searches.run(&Search::USUAL, &params, seed).expect("they are allowed");
         assert_eq!(outcome.violation, None, "seed {seed}");
     }
 }

@@ -25,6 +25,7 @@ mod diagrams;
 mod disks;
 mod docs;
 mod drive;
+mod excuses;
 mod explore_lessons;
 mod explore_search;
 mod export;

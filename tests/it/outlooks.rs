@@ -149,7 +149,7 @@ fn only_crashes(run: &Session) -> Option<Vec<NodeId>> {
 /// The crash of one more node, if the lesson tolerates any.
 fn tolerated_crash(run: &Session, random: &mut Random) -> Vec<Input> {
     let crashed = only_crashes(run).expect("the run gets no other fault");
-    let search = lessons::lasting_search(run.about());
+    let search = lessons::find(run.about().id).unwrap().searches.lasting;
     let mut choices = Vec::from_iter(run.nodes().into_iter().map(|(id, ..)| id));
     choices
         .retain(|id| !crashed.contains(id) && search.tolerates_crashes(run.params(), &[&crashed[..], &[*id]].concat()));
@@ -159,7 +159,7 @@ fn tolerated_crash(run: &Session, random: &mut Random) -> Vec<Input> {
 
 fn has_only_tolerated_crashes(run: &Session) -> bool {
     let Some(crashed) = only_crashes(run) else { return false };
-    lessons::lasting_search(run.about()).tolerates_crashes(run.params(), &crashed)
+    lessons::find(run.about().id).unwrap().searches.lasting.tolerates_crashes(run.params(), &crashed)
 }
 
 /// Whether some requests fail without any fault, while others still succeed. Under repair, modules fail by themselves.

@@ -53,7 +53,7 @@ fn is_violated_or_withdrawn(view: &PropertyView) -> bool {
 fn if_the_judge_of_histories_objects_a_property_is_violated_or_withdrawn() {
     let (mut objections, mut failures) = (0, Vec::new());
     for entry in lessons::all() {
-        let (search, mut settings) = (lessons::late_search(entry.about), entry.fuzzed());
+        let (search, mut settings) = (&entry.searches.late, entry.fuzzed());
         settings.retain(|params| search.has_history_judge(params));
         for (params, seed) in settings.iter().cycle().zip(0..seeds(RUNS).max(RUNS_MIN)) {
             let run = play(entry, params, seed);

@@ -19,7 +19,9 @@ pub fn declared(world: &World<Heartbeat>, pace: Micros) -> Tolerance<Heartbeat> 
             some().cut(&all).slow_links(&all, pace),
             some().slow(Micros(heartbeat.interval.0 / 4)),
             some().slow(pace).excusing("accurate", LOOKS_DEAD),
-        ]);
+        ])
+        // The monitor may have ordered the last running server to stop. No step is then left to show anything.
+        .provided(|world, _| world.next_at().is_some());
     };
     let slightly = Micros(swim.period.0 / 8);
     Tolerance::of([

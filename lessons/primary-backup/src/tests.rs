@@ -2,7 +2,7 @@
 //! a run, and "history" if it is not linearizable.
 
 use super::PrimaryBackupLesson as This;
-use kit::session::{Lesson, Params, fuzz};
+use kit::session::{Lesson, Params, Search, Searches};
 use kit::{given, script};
 use testkit::failures;
 use testkit::seeds::{all_hold, first_caught};
@@ -75,7 +75,7 @@ fn an_old_primary_cannot_fill_a_new_disk() {
 fn random_plans_wipe_a_disk_and_so_catch_the_first_edition() {
     let run = |settings: &[_], seed| {
         let params = Params::defaults(This::PARAMS).with_each(This::PARAMS, settings);
-        fuzz::<This>(&params.unwrap(), seed).unwrap()
+        Searches::of::<This>().run(&Search::USUAL, &params.unwrap(), seed).unwrap()
     };
     first_caught("edition 1", 500, |seed| {
         let violation = run(&[("edition", 1)], seed).violation;

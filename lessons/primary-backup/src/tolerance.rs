@@ -19,7 +19,11 @@ pub fn declared(world: &World<Store>, pace: Micros) -> Tolerance<Store> {
         || Faulty::among(&clients, clients.len() - 1).down().cut(&replicas).slow(delay).slow_links(&replicas, delay);
     let all_but_one = Faulty::among(&replicas, usize::from(store.server.members) - 1).down().cut(&keeper).slow(delay);
     let slow_links = Faulty::among(&servers, 1).slow_links(&servers, delay);
-    let view_service = Faulty::among(&keeper, 1).down().cut(&replicas).slow(delay);
+    let mut view_service = Faulty::among(&keeper, 1).down().slow(delay);
+    // A witness that hears nobody drops one server, and then cannot confirm the writes of the other.
+    if !store.server.restores {
+        view_service = view_service.cut(&replicas);
+    }
     Tolerance::of([all_but_one, slow_links, faulty_clients()])
         .or([view_service, faulty_clients()])
         .serving(|_| true, |_| true)

@@ -24,8 +24,14 @@ pub fn declared(world: &World<Redundancy>) -> Tolerance<Redundancy> {
         .excusing("all-back", ("a faulty module may stay out of service", "有故障的模块可能一直不能投入使用"));
     let slow = Faulty::among(&all, 2).slow(DELAY_MAX).slow_links(&all, DELAY_MAX);
     let reason = ("every module is needed", "每个模块都不可缺少");
-    let tolerance =
-        Tolerance::of([lost, slow]).not(Lasting::Down, reason).not(Lasting::Cut, reason).provided(has_capacity);
+    let tolerance = Tolerance::of([lost, slow])
+        .not(Lasting::Down, reason)
+        .not(Lasting::Cut, reason)
+        .provided(has_capacity)
+        .without_duplicates((
+            "a module works on each copy of a job, so copies overload it",
+            "模块会处理作业的每一份副本，所以重复会使它过载",
+        ));
     if plant.restart.is_none() {
         // Halts add up for ever, until too few modules are left. That takes no further fault.
         return tolerance.serving(|_| false, |_| true);

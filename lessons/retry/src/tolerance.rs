@@ -10,6 +10,8 @@ type Because = (&'static str, &'static str);
 const ONE_SERVICE: Because = ("only the service can charge a payment", "只有服务才能扣款");
 const ONE_BACKUP: Because = ("only the backup has the payments that it stored", "备用节点保存的付款只有它自己才有");
 const COUNTS_ALL: Because = ("it also counts the requests of a faulty client", "出故障的客户端的请求也计算在内");
+const MORE_LOAD: Because =
+    ("each copy of a request adds to the load of the service", "请求的每一份副本都会增加服务的负载");
 
 pub fn declared(world: &World<Retry>, pace: Micros) -> Tolerance<Retry> {
     let retry = world.protocol();
@@ -23,7 +25,7 @@ pub fn declared(world: &World<Retry>, pace: Micros) -> Tolerance<Retry> {
     // An endless stream of payments would fill the backup.
     let can_backup_stand_in = retry.client_period == Micros::ZERO && reaches_backup_in_time(retry);
     let service = any_fault(&[SERVICE], usize::from(can_backup_stand_in));
-    Tolerance::<Retry>::of([operator(), backup, other_clients])
+    let tolerance = Tolerance::<Retry>::of([operator(), backup, other_clients])
         .or([slow_backup])
         .or([operator(), service.excusing("recovers", ONE_SERVICE).excusing("settles", ONE_SERVICE)])
         // With a tail, every attempt of a request can be too slow by chance.
@@ -31,7 +33,8 @@ pub fn declared(world: &World<Retry>, pace: Micros) -> Tolerance<Retry> {
         .serving(
             |request| matches!(request, Request::Pay { .. }),
             |reply| matches!(reply, Reply::Paid { .. } | Reply::Accepted),
-        )
+        );
+    if retry.client_period == Micros::ZERO { tolerance } else { tolerance.without_duplicates(MORE_LOAD) }
 }
 
 /// Whether all attempts, the longest waits between them, and a call to the backup fit before the deadline.

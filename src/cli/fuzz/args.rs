@@ -2,6 +2,7 @@
 
 use crate::cli::args::Choices;
 use crate::cli::value::{Seeds, parse_disk_fault, parse_seeds, within};
+use crate::session::Search;
 use crate::sim::DiskFault;
 
 #[derive(clap::Args, Debug)]
@@ -45,4 +46,18 @@ pub(in crate::cli) struct FuzzArgs {
     /// Print JSON.
     #[arg(long)]
     pub json: bool,
+}
+
+impl FuzzArgs {
+    pub(super) fn search(&self) -> Search {
+        if self.late_messages {
+            Search::Late
+        } else if self.lasting_faults {
+            Search::Lasting
+        } else if self.guided {
+            Search::Guided(self.disk_faults.clone())
+        } else {
+            Search::Usual(self.disk_faults.clone())
+        }
+    }
 }

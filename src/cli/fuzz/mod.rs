@@ -18,8 +18,10 @@ use rayon::prelude::*;
 use report::{found_json, report};
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::sync::atomic::{AtomicU64, Ordering};
 
-/// Seeds run in blocks of this size, so that the first finding is the same on every machine.
+/// Seeds run in blocks of this size. The time limit is checked between them.
 const BLOCK: usize = 64;
 /// How many runs are spent on making one violation small.
 const SHRINK_MAX: u32 = 5_000;
@@ -192,14 +194,7 @@ fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<JobResult, F
             break;
         }
         let end = to.min(start.saturating_add(BLOCK as u64));
-        let run = |seed| play(&found.job, seed, args).inspect(|_| bar.inc(1));
-        let block: Result<Vec<FuzzOutcome>, _> = (start..end).into_par_iter().map(run).collect();
-        let mut block = block.map_err(|error| select::refused(&error))?;
-        if !args.keep_going
-            && let Some(first) = block.iter().position(|run| run.violation.is_some())
-        {
-            block.truncate(first + 1);
-        }
+        let block = play(&found.job, start..end, args, &|| bar.inc(1)).map_err(|error| select::refused(&error))?;
         find_broken_in_fact(&mut found, &block, args);
         for outcome in block {
             found.runs += 1;
@@ -226,7 +221,7 @@ fn search(job: Job, args: &FuzzArgs, deadline: &Deadline) -> Result<JobResult, F
 fn find_broken_in_fact(found: &mut JobResult, block: &[FuzzOutcome], args: &FuzzArgs) {
     let job = &found.job;
     let replay = |run: &FuzzOutcome, property, runs_max| {
-        (job.entry.broken_in_fact)(&params_of(job, run.seed, args), run, property, runs_max)
+        job.entry.searches.broken_in_fact(&params_of(job, run.seed, args), run, property, runs_max)
     };
     for property in BTreeSet::from_iter(block.iter().flat_map(|run| run.unclaimed.iter().copied())) {
         if found.broken_in_fact.iter().any(|known| known.violation.property == property) {
@@ -250,33 +245,36 @@ fn params_of(job: &Job, seed: u64, args: &FuzzArgs) -> Params {
         kept.push("nodes");
     }
     kept.extend(job.variant.iter().flat_map(|variant| variant.params).map(|(key, _)| *key));
-    lessons::late_search(job.entry.about).settings(&job.params, &kept, seed)
+    job.entry.searches.late.settings(&job.params, &kept, seed)
 }
 
-fn play(job: &Job, seed: u64, args: &FuzzArgs) -> Result<FuzzOutcome, ParamError> {
-    if args.late_messages {
-        lessons::late_search(job.entry.about).run(&params_of(job, seed, args), seed)
-    } else if args.lasting_faults {
-        lessons::lasting_search(job.entry.about).run(&job.params, seed)
-    } else if args.guided {
-        (job.entry.fuzz_guided)(&job.params, seed, &args.disk_faults)
-    } else {
-        (job.entry.fuzz_disks)(&job.params, seed, &args.disk_faults)
-    }
+/// The runs of these seeds, in order. Unless all are wanted, they end with the first violation, and no later seed is
+/// begun once that is known. So the result is the same on every machine.
+fn play(
+    job: &Job,
+    seeds: Range<u64>,
+    args: &FuzzArgs,
+    on_run: &(dyn Fn() + Sync),
+) -> Result<Vec<FuzzOutcome>, ParamError> {
+    let (search, last_wanted) = (args.search(), AtomicU64::new(u64::MAX));
+    let is_wanted = |seed: &u64| *seed <= last_wanted.load(Ordering::Relaxed);
+    let run = |seed| {
+        let outcome = job.entry.searches.run(&search, &params_of(job, seed, args), seed)?;
+        if outcome.violation.is_some() && !args.keep_going {
+            last_wanted.fetch_min(seed, Ordering::Relaxed);
+        }
+        on_run();
+        Ok(outcome)
+    };
+    let mut runs: Vec<FuzzOutcome> = seeds.take_while(is_wanted).par_bridge().map(run).collect::<Result<_, _>>()?;
+    runs.retain(|run| is_wanted(&run.seed));
+    runs.sort_by_key(|run| run.seed);
+    Ok(runs)
 }
 
 fn minimised(entry: &Entry, params: &Params, seed: u64, args: &FuzzArgs) -> Result<Option<Minimised>, Failure> {
     if !args.minimise {
         return Ok(None);
     }
-    let shrunk = if args.late_messages {
-        lessons::late_search(entry.about).minimise(params, seed, SHRINK_MAX)
-    } else if args.lasting_faults {
-        lessons::lasting_search(entry.about).minimise(params, seed, SHRINK_MAX)
-    } else if args.guided {
-        (entry.minimise_guided)(params, seed, &args.disk_faults, SHRINK_MAX)
-    } else {
-        (entry.minimise)(params, seed, &args.disk_faults, SHRINK_MAX)
-    };
-    shrunk.map_err(|error| select::refused(&error))
+    entry.searches.minimise(&args.search(), params, seed, SHRINK_MAX).map_err(|error| select::refused(&error))
 }

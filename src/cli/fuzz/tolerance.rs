@@ -1,14 +1,14 @@
 //! Tells which lasting faults `netsplit fuzz --lasting-faults` tries in a lesson, and which it does not.
 
 use crate::cli::words::{lang, say};
-use crate::lessons::{self, Entry};
+use crate::lessons::Entry;
 use crate::session::words::print_span;
 use crate::session::{Allowed, Faulty, Lasting, Params, Session};
 use crate::sim::NodeId;
 
 /// A line for each group of faulty nodes, each property that it excuses, and each kind of fault that is not survived.
 pub(super) fn lines(entry: &Entry, params: &Params) -> Vec<String> {
-    let Some(faults) = lessons::lasting_search(entry.about).faults(params) else {
+    let Some(faults) = entry.searches.lasting.faults(params) else {
         return vec![say!("This lesson declares no lasting fault.", "本课没有声明任何持续故障。")];
     };
     let run = (entry.open)(params.clone(), 0).expect("the parameters were checked");
@@ -37,6 +37,13 @@ pub(super) fn lines(entry: &Entry, params: &Params) -> Vec<String> {
         };
         let because = why.map(|why| say!(", because {}", "，因为{}", why.get(lang()))).unwrap_or_default();
         lines.push(say!("not tried  {kind}{because}", "不尝试  {kind}{because}"));
+    }
+    if let Some(why) = faults.why_no_duplicates() {
+        let why = why.get(lang());
+        lines.push(say!(
+            "not tried  links that keep duplicating, because {why}",
+            "不尝试  一直重复消息的链路，因为{why}"
+        ));
     }
     lines
 }

@@ -9,11 +9,11 @@ use serde_json::Value;
 fn every_lesson_declares_each_kind_of_lasting_fault_or_gives_a_reason() {
     let mut missing = Vec::new();
     // A lesson that was written for an earlier release declares nothing.
-    let declares = |entry: &&Entry| lessons::lasting_search(entry.about).faults(&entry.first_params()).is_some();
+    let declares = |entry: &&Entry| entry.searches.lasting.faults(&entry.first_params()).is_some();
     assert!(lessons::all().iter().filter(declares).count() >= 31);
     for entry in lessons::all().iter().filter(declares) {
         for (nth, params) in entry.fuzzed().iter().enumerate() {
-            let faults = lessons::lasting_search(entry.about).faults(params);
+            let faults = entry.searches.lasting.faults(params);
             let faults = faults.unwrap_or_else(|| panic!("{} declares nothing", entry.about.id));
             let unexplained = faults.not_survived().into_iter().filter(|(_, reason)| reason.is_none());
             missing.extend(unexplained.map(|(kind, _)| format!("{} in its setting {nth}: {kind:?}", entry.about.id)));

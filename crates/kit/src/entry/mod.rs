@@ -19,22 +19,13 @@ use crate::session::{
     linearity,
 };
 #[cfg(not(target_arch = "wasm32"))]
-use crate::session::{
-    FuzzOutcome, Minimised, StoredRun, Task, broken_in_fact, explore_in_fact, explore_on, fuzz, fuzz_disks,
-    fuzz_guided, minimise, minimise_guided,
-};
+use crate::session::{Searches, StoredRun, Task, explore_in_fact, explore_on};
 use core::ops::Deref;
 #[cfg(not(target_arch = "wasm32"))]
 use engine::explore::FanOut;
 use engine::explore::{Progress, Stopped};
 use engine::i18n::Lang;
-#[cfg(not(target_arch = "wasm32"))]
-use engine::sim::DiskFault;
 use engine::sim::Micros;
-
-/// The smallest failing run, if the seed fails at all.
-#[cfg(not(target_arch = "wasm32"))]
-type Shrunk = Result<Option<Minimised>, ParamError>;
 
 /// The parts of a lesson that the page needs to open and show a run: its chunk of the site.
 pub struct Opening {
@@ -84,34 +75,18 @@ pub struct Entry {
     /// Whether its nodes have disks that can fail.
     pub has_disks: bool,
     // Functions used only by the command line and tests are left out of the page to keep it small.
-    /// Runs it under the random faults of this seed: see [`crate::session::fuzz`].
+    /// Its seeded searches.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fuzz: fn(&Params, u64) -> Result<FuzzOutcome, ParamError>,
-    /// Like `fuzz`, with disk faults too: see [`crate::session::fuzz_disks`].
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fuzz_disks: fn(&Params, u64, &[DiskFault]) -> Result<FuzzOutcome, ParamError>,
+    pub searches: Searches,
     /// Further settings to fuzz: see [`crate::session::Claims::SAFE_OPTIONS`].
     #[cfg(not(target_arch = "wasm32"))]
     pub safe_options: &'static [&'static [(&'static str, i64)]],
-    /// Shrinks the violation caused by this seed's random faults, within the given number of runs: see
-    /// [`crate::session::minimise`].
-    #[cfg(not(target_arch = "wasm32"))]
-    pub minimise: fn(&Params, u64, &[DiskFault], u32) -> Shrunk,
-    /// Like `fuzz_disks`, with the guided search too: see [`crate::session::fuzz_guided`].
-    #[cfg(not(target_arch = "wasm32"))]
-    pub fuzz_guided: fn(&Params, u64, &[DiskFault]) -> Result<FuzzOutcome, ParamError>,
-    /// Like `minimise`, for what that finds: see [`crate::session::minimise_guided`].
-    #[cfg(not(target_arch = "wasm32"))]
-    pub minimise_guided: fn(&Params, u64, &[DiskFault], u32) -> Shrunk,
     /// Explores its reachable states: see [`crate::session::explore`].
     #[cfg(not(target_arch = "wasm32"))]
     pub explore: fn(&Params, &ExploreAsk, Look, FanOut) -> Result<ExploreOutcome, ParamError>,
     /// Looks for a state in which an unclaimed property is broken: see [`crate::session::explore_in_fact`].
     #[cfg(not(target_arch = "wasm32"))]
     pub explore_in_fact: fn(&Params, &ExploreAsk, Look, FanOut) -> Option<ExploreOutcome>,
-    /// Whether a random run broke a property that it did not claim: see [`crate::session::broken_in_fact`].
-    #[cfg(not(target_arch = "wasm32"))]
-    pub broken_in_fact: fn(&Params, &FuzzOutcome, &str, u32) -> Option<Minimised>,
     /// The scripts of its tasks, for teachers and tests.
     #[cfg(not(target_arch = "wasm32"))]
     pub task_scripts: fn() -> Vec<TaskScripts>,
@@ -269,21 +244,11 @@ impl Entry {
             },
             has_disks: engine::sim::has_disks::<L::P>(),
             #[cfg(not(target_arch = "wasm32"))]
-            fuzz: fuzz::<L>,
-            #[cfg(not(target_arch = "wasm32"))]
-            fuzz_disks: fuzz_disks::<L>,
+            searches: Searches::of::<L>(),
             #[cfg(not(target_arch = "wasm32"))]
             safe_options: L::SAFE_OPTIONS,
             #[cfg(not(target_arch = "wasm32"))]
-            minimise: minimise::<L>,
-            #[cfg(not(target_arch = "wasm32"))]
             explore_in_fact: explore_in_fact::<L>,
-            #[cfg(not(target_arch = "wasm32"))]
-            broken_in_fact: broken_in_fact::<L>,
-            #[cfg(not(target_arch = "wasm32"))]
-            fuzz_guided: fuzz_guided::<L>,
-            #[cfg(not(target_arch = "wasm32"))]
-            minimise_guided: minimise_guided::<L>,
             #[cfg(not(target_arch = "wasm32"))]
             explore: |params, options, on_progress, fan| explore_on::<L>(params, options, on_progress, fan),
             #[cfg(not(target_arch = "wasm32"))]
@@ -331,14 +296,6 @@ macro_rules! lesson {
         #[cfg(not(test))]
         pub static HUNTER: $crate::entry::BeginHunt =
             |link, options| $crate::session::Hunter::of::<$lesson>(link, options);
-
-        /// Its search with late messages.
-        #[cfg(not(any(test, target_arch = "wasm32")))]
-        pub static LATE_SEARCH: $crate::session::LateSearch = $crate::session::LateSearch::of::<$lesson>();
-
-        /// Its search with lasting faults.
-        #[cfg(not(any(test, target_arch = "wasm32")))]
-        pub static LASTING_SEARCH: $crate::session::LastingSearch = $crate::session::LastingSearch::of::<$lesson>();
 
         /// The lesson's complete table of functions.
         #[cfg(not(test))]

@@ -94,14 +94,12 @@ pub use run::typed::Supplied;
 pub use search::explore::{ExploreAsk, ExploreFind, ExploreOutcome, explore, explore_link};
 pub use search::explore::{explore_in_fact, explore_on};
 pub use search::failure_search::{HuntAsk, HuntEnd, HuntFind, HuntProgress, HuntReport, HuntStop, Hunter, hunt};
-pub use search::fuzz::{
-    FuzzOutcome, FuzzViolation, Minimised, broken_in_fact, fuzz, fuzz_disks, fuzz_guided, minimise, minimise_guided,
-};
+pub use search::fuzz::{FuzzOutcome, FuzzViolation, Minimised};
 pub use search::lasting::LastingSearch;
-#[cfg(not(target_arch = "wasm32"))]
 pub use search::late::LateSearch;
 pub use search::linearity::{LinearCall, LinearFailure, LinearVerdict, Linearity, Unjudged, linearity};
 pub use search::parallel::{Cleared, Scouted, Scouting};
+pub use search::seeded::{Search, Searches};
 pub use view::cut::{Crossing, Cut, CutMove};
 pub use view::fault_labels::mean_latency;
 pub use view::fault_labels::short;

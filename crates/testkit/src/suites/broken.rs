@@ -8,6 +8,7 @@ use crate::Tested;
 use crate::seeds::{first_caught, runs};
 use engine::checks::{Kind, Verdict};
 use kit::entry::{BeginHunt, Entry};
+use kit::session::Search;
 use kit::session::{Breakage, Choice, Cleared, HuntAsk, HuntEnd, Params, Session};
 
 fn params(entry: &Entry, pairs: &[(&str, i64)]) -> Params {
@@ -30,7 +31,7 @@ pub fn every_variant_is_listed(entry: &Tested) {
 fn first_found(entry: &Entry, breakage: &Breakage) -> (u64, &'static str) {
     let params = params(entry, breakage.params);
     let fuzz = |seed| {
-        let outcome = (entry.fuzz)(&params, seed).expect("these parameters are allowed");
+        let outcome = entry.searches.run(&Search::USUAL, &params, seed).expect("these parameters are allowed");
         outcome.violation
     };
     let runs_max = breakage.runs_max.into();
@@ -64,7 +65,8 @@ pub fn every_variant_is_found(entry: &Tested, begin: BeginHunt) {
         let (seed, property) = first_found(entry, breakage);
         assert_page_finds(entry, begin, breakage, seed);
         let params = params(entry, breakage.params);
-        let shrunk = (entry.minimise)(&params, seed, &[], shrink_runs).expect("these parameters are allowed");
+        let shrunk =
+            entry.searches.minimise(&Search::USUAL, &params, seed, shrink_runs).expect("these parameters are allowed");
         let shrunk = shrunk.expect("what was found is found again");
         eprintln!(
             "{} {}: found in run {} of at most {}, breaks {property}; {} acts are left after {} runs",

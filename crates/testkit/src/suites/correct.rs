@@ -5,7 +5,7 @@ use crate::Tested;
 use crate::seeds::{all_hold, safety_runs};
 use kit::Setting;
 use kit::entry::Entry;
-use kit::session::{BUILT_RUNS, Built, HuntEnd, Params, RULE, VARIANT, rules};
+use kit::session::{BUILT_RUNS, Built, HuntEnd, Params, RULE, Search, VARIANT, rules};
 
 /// The runs of each algorithm.
 const ALGORITHM_RUNS: u64 = 250;
@@ -13,8 +13,6 @@ const ALGORITHM_RUNS: u64 = 250;
 const VARIANT_RUNS: u64 = 100;
 /// The runs of each further track or set of options. These runs are longer.
 const OPTION_RUNS: u64 = 20;
-/// The seeds of the guided search, in all settings together.
-const GUIDED_RUNS: u64 = 360;
 
 pub(super) fn params(entry: &Entry, settings: &[Setting]) -> Params {
     let params = Params::defaults(entry.params).with_each(entry.params, settings);
@@ -33,7 +31,7 @@ pub(super) fn describe_settings(entry: &Entry, params: &Params) -> String {
 fn assert_holds(entry: &Entry, params: &Params, full: u64) {
     let name = describe_settings(entry, params);
     all_hold(&name, full, |seed| {
-        let outcome = (entry.fuzz)(params, seed).expect("these parameters are allowed");
+        let outcome = entry.searches.run(&Search::USUAL, params, seed).expect("these parameters are allowed");
         assert_eq!(outcome.violation, None, "{name}, seed {seed}");
         outcome.steps
     });
@@ -84,14 +82,4 @@ pub fn the_correct_protocol_holds_in_every_setting(entry: &Tested) {
             covered.push(params);
         }
     }
-}
-
-pub fn the_guided_search_raises_no_alarm(entry: &Tested) {
-    let settings = entry.fuzzed();
-    all_hold(&format!("{} with the guided search", entry.about.id), GUIDED_RUNS, |seed| {
-        let params = &settings[seed as usize % settings.len()];
-        let outcome = (entry.fuzz_guided)(params, seed, &[]).expect("these parameters are allowed");
-        assert_eq!(outcome.violation, None, "{}, seed {seed}", describe_settings(entry, params));
-        outcome.steps
-    });
 }

@@ -24,10 +24,6 @@ mod evidence;
 #[cfg(not(target_arch = "wasm32"))]
 mod flights;
 #[cfg(not(target_arch = "wasm32"))]
-pub mod lasting;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod late;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod legend;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod marks;
@@ -45,6 +41,8 @@ pub mod released;
 pub mod replay;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod rewind;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod searches;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod stage;
 #[cfg(not(target_arch = "wasm32"))]
@@ -85,11 +83,6 @@ macro_rules! lesson_tests {
             $crate::suites::broken::every_variant_is_found(&TESTED, $lesson::HUNTER);
         }
         #[cfg(not(target_arch = "wasm32"))]
-        #[test]
-        fn lasting_faults_break_no_promise() {
-            $crate::suites::lasting::lasting_faults_break_no_promise(&TESTED, &$lesson::LASTING_SEARCH);
-        }
-        #[cfg(not(target_arch = "wasm32"))]
         $crate::lesson_tests! { @
             alive:
                 every_lesson_opens_alive;
@@ -109,8 +102,7 @@ macro_rules! lesson_tests {
             code:
                 every_handler_that_a_lesson_names_is_in_its_source;
             correct:
-                the_correct_protocol_holds_in_every_setting,
-                the_guided_search_raises_no_alarm;
+                the_correct_protocol_holds_in_every_setting;
             curves:
                 points_lie_on_their_curves_at_the_ends_of_every_range;
             diagrams:
@@ -150,6 +142,10 @@ macro_rules! lesson_tests {
                 a_link_is_the_run_that_was_shared,
                 a_branch_is_a_run_of_its_own_and_leaves_the_other_alone,
                 a_replay_with_an_act_moved_left_out_or_changed_is_told_apart;
+            searches:
+                random_faults_break_no_promise,
+                the_guided_search_raises_no_alarm,
+                lasting_faults_break_no_promise;
             stage:
                 every_story_can_be_followed_and_read,
                 no_plates_meet_in_any_stored_run,
@@ -196,7 +192,7 @@ macro_rules! late_message_test {
         #[cfg(not(target_arch = "wasm32"))]
         #[test]
         fn late_messages_break_no_promise() {
-            $crate::suites::late::late_messages_break_no_promise(&$lesson::ENTRY, &$lesson::LATE_SEARCH);
+            $crate::suites::searches::late_messages_break_no_promise(&$lesson::ENTRY);
         }
     };
     ($lesson:ident, history_judge) => {
@@ -204,7 +200,7 @@ macro_rules! late_message_test {
         #[cfg(not(target_arch = "wasm32"))]
         #[test]
         fn the_judge_of_histories_catches_a_variant() {
-            $crate::suites::late::the_judge_of_histories_catches_a_variant(&$lesson::ENTRY, &$lesson::LATE_SEARCH);
+            $crate::suites::searches::the_judge_of_histories_catches_a_variant(&$lesson::ENTRY);
         }
     };
 }

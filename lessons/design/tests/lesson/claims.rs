@@ -2,9 +2,10 @@
 //! Also tests the two corrections to the backup in edition 2, and that to the monitor in edition 4.
 
 use engine::checks::Verdict;
+use kit::session::Search;
 use kit::{Setting, given};
-use lesson_design::{DesignLesson as This, ENTRY, LASTING_SEARCH};
-use testkit::suites::lasting::assert_finds;
+use lesson_design::{DesignLesson as This, ENTRY};
+use testkit::suites::searches::assert_finds;
 
 /// The verdict in a word.
 fn verdict(settings: &[Setting], script: &str, property: &str) -> &'static str {
@@ -109,5 +110,5 @@ fn a_primary_that_is_briefly_without_a_lease_stays() {
 #[test]
 fn the_search_with_lasting_faults_finds_the_primary_that_edition_3_never_replaces() {
     let settings = given![LEASED; "queue" = "bounded", "payment" = "timeout", "retries" = "backoff", "edition" = 3];
-    assert_finds(&ENTRY, &LASTING_SEARCH, settings, "each-request");
+    assert_finds(&ENTRY, &Search::Lasting, settings, "each-request");
 }

@@ -1,12 +1,13 @@
 //! A watcher that stays slow still notices a crash, and one that is paused again and again blames nobody.
 
 use engine::sim::NodeId;
+use kit::session::Search;
 use kit::{Setting, given};
+use lesson_heartbeat::ENTRY;
 use lesson_heartbeat::HeartbeatLesson as This;
 use lesson_heartbeat::protocol::Note;
-use lesson_heartbeat::{ENTRY, LASTING_SEARCH};
 use testkit::played;
-use testkit::suites::lasting::assert_finds;
+use testkit::suites::searches::assert_finds;
 
 #[test]
 fn a_slow_watcher_suspects_a_crashed_node_from_the_third_edition_on() {
@@ -56,5 +57,5 @@ fn a_watcher_that_runs_only_for_moments_suspects_nobody() {
 
 #[test]
 fn the_search_with_lasting_faults_finds_the_blind_watcher_of_the_second_edition() {
-    assert_finds(&ENTRY, &LASTING_SEARCH, &[("edition", 2)], "complete");
+    assert_finds(&ENTRY, &Search::Lasting, &[("edition", 2)], "complete");
 }

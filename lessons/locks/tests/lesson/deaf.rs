@@ -1,10 +1,11 @@
 //! A worker whose requests arrive, but which gets no answer in time, must not keep the lock from the others.
 
 use engine::sim::NodeId;
+use kit::session::Search;
 use kit::{Setting, given};
 use lesson_locks::protocol::Reply;
-use lesson_locks::{ENTRY, LASTING_SEARCH, LocksLesson as This};
-use testkit::suites::lasting::assert_finds;
+use lesson_locks::{ENTRY, LocksLesson as This};
+use testkit::suites::searches::assert_finds;
 
 const LEASE: &[Setting] = &[];
 const QUEUE: &[Setting] = given!["mode" = "queue"];
@@ -45,6 +46,6 @@ fn a_waiter_goes_on_once_it_hears_again() {
 
 #[test]
 fn the_search_with_lasting_faults_finds_the_blocked_lock_of_edition_3() {
-    assert_finds(&ENTRY, &LASTING_SEARCH, given!["edition" = 3], "each-request");
-    assert_finds(&ENTRY, &LASTING_SEARCH, given![QUEUE; "edition" = 3], "each-request");
+    assert_finds(&ENTRY, &Search::Lasting, given!["edition" = 3], "each-request");
+    assert_finds(&ENTRY, &Search::Lasting, given![QUEUE; "edition" = 3], "each-request");
 }

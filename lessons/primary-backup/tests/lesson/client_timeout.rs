@@ -3,8 +3,9 @@
 use engine::protocols::served::Note;
 use engine::sim::What;
 use kit::session::Params;
+use kit::session::Search;
 use kit::{Setting, given};
-use lesson_primary_backup::{ENTRY, LASTING_SEARCH, PrimaryBackupLesson as This};
+use lesson_primary_backup::{ENTRY, PrimaryBackupLesson as This};
 use testkit::played;
 use testkit::suites::correct::holds_in;
 
@@ -33,6 +34,6 @@ fn the_properties_hold_for_hasty_and_for_patient_clients() {
 fn a_hasty_client_is_promised_service_only_under_short_delays() {
     let params = Params::defaults(ENTRY.params).with_each(ENTRY.params, given!["client_timeout_ms" = 10]).unwrap();
     for seed in 0..60 {
-        assert_eq!(LASTING_SEARCH.run(&params, seed).unwrap().violation, None, "seed {seed}");
+        assert_eq!(ENTRY.searches.run(&Search::Lasting, &params, seed).unwrap().violation, None, "seed {seed}");
     }
 }

@@ -2,9 +2,10 @@
 
 use kit::Setting;
 use kit::session::EACH_REQUEST;
+use kit::session::Search;
 use lesson_raft::RaftLesson as This;
 use lesson_raft::protocol::{Note, Reply};
-use testkit::suites::lasting::assert_finds;
+use testkit::suites::searches::assert_finds;
 use testkit::{Played, failures, played};
 
 const READ_INDEX: Setting = ("reads", 1);
@@ -92,5 +93,5 @@ fn a_read_is_answered_although_its_client_repeats_it_within_each_round() {
 #[test]
 fn the_search_with_lasting_faults_finds_the_read_that_is_never_answered() {
     let settings = [&PATIENT_READ_INDEX[..], &[("edition", 2)]].concat();
-    assert_finds(&lesson_raft::ENTRY, &lesson_raft::LASTING_SEARCH, &settings, EACH_REQUEST);
+    assert_finds(&lesson_raft::ENTRY, &Search::Lasting, &settings, EACH_REQUEST);
 }

@@ -1,10 +1,11 @@
 //! A bank that stays down holds up only the transactions that need it, and one that comes back leaves no false verdict.
 
 use kit::session::EACH_REQUEST;
+use kit::session::Search;
 use kit::{Setting, given};
 use lesson_transactions::protocol::{Reason, Reply};
-use lesson_transactions::{ENTRY, LASTING_SEARCH, TransactionsLesson as This};
-use testkit::suites::lasting::assert_finds;
+use lesson_transactions::{ENTRY, TransactionsLesson as This};
+use testkit::suites::searches::assert_finds;
 
 /// The replies to a transfer between two healthy banks and to one that needs B3, after four transfers to the dead B3.
 fn replies_after_backlog(settings: &[Setting], edition: i64) -> Vec<Reply> {
@@ -29,7 +30,7 @@ fn a_dead_bank_does_not_stop_transfers_between_other_banks() {
 #[test]
 fn the_search_with_lasting_faults_finds_that_it_did_in_the_first_edition() {
     let settings = given!["mode" = "3pc", "presume" = "off", "nodes" = 5, "edition" = 1];
-    assert_finds(&ENTRY, &LASTING_SEARCH, settings, EACH_REQUEST);
+    assert_finds(&ENTRY, &Search::Lasting, settings, EACH_REQUEST);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use crate::{BYZANTINE, MAJORITY, QUORUM};
 use kit::Setting;
 use kit::session::Params;
+use kit::session::Search;
 use lesson_voting::ENTRY;
 use testkit::seeds::first_caught;
 use testkit::suites::correct::holds_in;
@@ -33,7 +34,7 @@ fn quorums_hold_with_other_sizes_and_weights() {
 fn first_broken(settings: &[Setting]) -> &'static str {
     let params = Params::defaults(ENTRY.params).with_each(ENTRY.params, settings);
     let params = params.expect("the lesson has these parameters");
-    let violation = |seed| (ENTRY.fuzz)(&params, seed).unwrap().violation;
+    let violation = |seed| ENTRY.searches.run(&Search::USUAL, &params, seed).unwrap().violation;
     let name = format!("{settings:?}");
     let seed = first_caught(&name, RUNS_MAX, |seed| violation(seed).is_some());
     violation(seed).expect("the seed decides the run").property

@@ -66,7 +66,7 @@ impl Guided {
     pub fn search(&mut self, plan_steps: u32) -> Option<Attempt> {
         let quarters = if self.seed.is_multiple_of(LONG_EVERY) { LONG_QUARTERS } else { SHORT_QUARTERS };
         let find = self.branching.search_until((u64::from(plan_steps) * quarters / 4).min(STEPS_MAX))?;
-        self.replay(&find)
+        Some(self.replay(&find))
     }
 
     /// Searches on for a run that violates the same *always* with fewer acts, and returns the shortest. Each script is
@@ -88,7 +88,7 @@ impl Guided {
                 finds.push(find);
             }
         }
-        for attempt in finds.iter().rev().take(CANDIDATES).filter_map(|find| self.replay(find)) {
+        for attempt in finds.iter().rev().take(CANDIDATES).map(|find| self.replay(find)) {
             let fewest = best.acts.len();
             let shrunk = self.shrunk(attempt, runs_max, &mut runs, &mut |runs, acts| goes_on(runs, acts.min(fewest)));
             if shrunk.acts.len() < fewest {
@@ -98,10 +98,15 @@ impl Guided {
         best
     }
 
-    /// Only the ordinary replay counts, so a fault of this search can raise no false alarm.
-    fn replay(&self, find: &Find) -> Option<Attempt> {
+    /// The result is the ordinary replay of the acts.
+    fn replay(&self, find: &Find) -> Attempt {
         let attempt = self.origin.attempt(&find.acts, find.at, Some(find.property));
-        attempt.broke.is_some().then_some(attempt)
+        assert!(
+            attempt.broke.is_some(),
+            "a violation of `{}` did not come again when its acts were replayed, so a handler or monitor is not deterministic",
+            find.property
+        );
+        attempt
     }
 
     fn shrunk(

@@ -8,6 +8,11 @@ pub const EACH_REQUEST: &str = "each-request";
 /// A delay is drawn from up to this many halvings of its limit, since a small one may harm where a large one is noticed.
 const HALVINGS_MAX: u64 = 5;
 
+/// One faulty node in so many has a second fault, and one in so many has links that duplicate each message.
+const PAIR_EVERY: u64 = 3;
+const DUPLICATES_EVERY: u64 = 3;
+const ALWAYS_PPM: u32 = 1_000_000;
+
 /// A kind of lasting fault.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
 pub enum Lasting {
@@ -37,7 +42,8 @@ pub struct Allowed {
     pub delay_max: Micros,
 }
 
-/// A group of nodes of which some are faulty for ever. Each of those has one of the faults that the group allows.
+/// A group of nodes of which some are faulty for ever. Each of those has one or two of the faults that the group allows,
+/// and its links may duplicate messages. Two delays together stay within the longer limit.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Faulty {
@@ -99,6 +105,7 @@ impl Faulty {
 pub struct LastingFaults {
     alternatives: Vec<Vec<Faulty>>,
     reasons: Vec<(Lasting, Text)>,
+    why_no_duplicates: Option<Text>,
 }
 
 /// The lasting faults of one run.
@@ -124,6 +131,11 @@ impl LastingFaults {
         Lasting::ALL.into_iter().filter(is_missing).map(|kind| (kind, reason(kind))).collect()
     }
 
+    /// Why no link duplicates messages for ever, if the lesson says that none may.
+    pub fn why_no_duplicates(&self) -> Option<&Text> {
+        self.why_no_duplicates.as_ref()
+    }
+
     /// Whether each request is still to be served while these nodes stay down.
     pub(crate) fn tolerate_crashes(&self, crashed: &[NodeId]) -> bool {
         self.alternatives.iter().any(|groups| {
@@ -137,21 +149,31 @@ impl LastingFaults {
         })
     }
 
-    pub(crate) fn draw(&self, random: &mut Random) -> Drawn {
+    /// Draws the faults of at most `faulty_max` nodes, in a world of `node_count`.
+    pub(crate) fn draw(&self, faulty_max: usize, node_count: u16, random: &mut Random) -> Drawn {
         let mut drawn = Drawn::default();
         let Some(groups) = pick(&self.alternatives, random) else { return drawn };
-        let chosen = random.between(1, (1 << groups.len()) - 1);
+        let chosen = if faulty_max == 1 {
+            1 << random.below(groups.len() as u64)
+        } else {
+            random.between(1, (1 << groups.len()) - 1)
+        };
         for (index, group) in groups.iter().enumerate() {
             if chosen >> index & 1 == 0 {
                 continue;
             }
             drawn.excused.extend(group.excused.iter().map(|(id, _)| *id));
-            for _ in 0..random.between(1, group.count_max as u64) {
+            for _ in 0..random.between(1, group.count_max.min(faulty_max) as u64) {
                 let healthy = Vec::from_iter(group.nodes.iter().filter(|id| !drawn.nodes.contains(id)));
                 if let Some(node) = pick(&healthy, random)
                     && let Some(allowed) = pick(&group.allowed, random)
                 {
-                    drawn.add(**node, allowed, random);
+                    let node = **node;
+                    drawn.add_node(node, allowed, group, random);
+                    let may_duplicate = allowed.kind != Lasting::Down && self.why_no_duplicates.is_none();
+                    if may_duplicate && random.below(DUPLICATES_EVERY) == 0 {
+                        drawn.add_duplicates(node, node_count, random);
+                    }
                 }
             }
         }
@@ -160,11 +182,34 @@ impl LastingFaults {
 }
 
 impl Drawn {
-    fn add(&mut self, node: NodeId, allowed: &Allowed, random: &mut Random) {
+    fn add_node(&mut self, node: NodeId, first: &Allowed, group: &Faulty, random: &mut Random) {
         self.nodes.push(node);
-        let limit = allowed.delay_max.0 >> random.below(HALVINGS_MAX + 1).saturating_sub(1);
-        let delay = Micros(random.between(limit.div_ceil(2), limit));
+        if first.kind == Lasting::Down {
+            self.add(node, first, 1, random);
+            return;
+        }
+        let others = Vec::from_iter(group.allowed.iter().filter(|it| ![first.kind, Lasting::Down].contains(&it.kind)));
+        let second = pick(&others, random).filter(|_| random.below(PAIR_EVERY) == 0);
+        let shares = 1 + u64::from(second.is_some_and(|it| it.kind != Lasting::Cut && first.kind != Lasting::Cut));
+        let mut delay = Micros::ZERO;
+        for allowed in [first].into_iter().chain(second.copied()) {
+            delay += self.add(node, allowed, shares, random);
+        }
         self.delay = self.delay.max(delay);
+    }
+
+    fn add_duplicates(&mut self, node: NodeId, node_count: u16, random: &mut Random) {
+        let is_outward = random.below(2) == 0;
+        for peer in (0..node_count).map(NodeId).filter(|peer| *peer != node) {
+            let link = if is_outward { LinkTo::OneWay(node, peer) } else { LinkTo::OneWay(peer, node) };
+            self.inputs.push(Input::Link(link, LinkChange::Duplication(ALWAYS_PPM)));
+        }
+    }
+
+    /// Adds a fault with one of so many `shares` of the allowed delay. Returns its delay.
+    fn add(&mut self, node: NodeId, allowed: &Allowed, shares: u64, random: &mut Random) -> Micros {
+        let limit = (allowed.delay_max.0 / shares) >> random.below(HALVINGS_MAX + 1).saturating_sub(1);
+        let delay = Micros(random.between(limit.div_ceil(2), limit));
         let mut peers = Vec::from_iter(allowed.peers.iter().copied().filter(|peer| *peer != node));
         if random.below(2) == 0 {
             peers = Vec::from_iter(pick(&peers, random).copied());
@@ -184,6 +229,7 @@ impl Drawn {
                 }
             }
         }
+        delay
     }
 }
 
@@ -229,8 +275,16 @@ impl<P: Protocol> Tolerance<P> {
         self
     }
 
+    /// Says why the links of a faulty node may not duplicate messages for ever. The reason, in English and in Chinese, is a
+    /// clause that can follow "because".
+    pub fn without_duplicates(mut self, (en, zh): (&'static str, &'static str)) -> Self {
+        self.faults.why_no_duplicates = Some(Text::new(en, zh));
+        self
+    }
+
     /// Progress is demanded only if this holds of the world after the last request, given its faulty nodes. Earlier
-    /// faults and requests may have used up the spare copies, for example.
+    /// faults and requests may have used up the spare copies, for example. A third of the runs have neither, and
+    /// only one faulty node. They show it the world before the lasting faults begin, so that the protocol cannot excuse itself.
     pub fn provided(self, precondition: Precondition<P>) -> Self {
         Self { precondition, ..self }
     }
@@ -251,14 +305,14 @@ mod tests {
     const DELAY_MAX: Micros = Micros::from_ms(320);
 
     fn faults(alternatives: Vec<Vec<Faulty>>) -> LastingFaults {
-        LastingFaults { alternatives, reasons: vec![(Lasting::Cut, Text::new("no", "不"))] }
+        LastingFaults { alternatives, reasons: vec![(Lasting::Cut, Text::new("no", "不"))], why_no_duplicates: None }
     }
 
     #[test]
     fn what_is_drawn_stays_within_the_declaration_and_covers_it() {
         let servers = Faulty::among(&SERVERS, 2).down().slow(DELAY_MAX);
         let faults = faults(vec![vec![servers, Faulty::among(&[CLIENT], 1).cut(&SERVERS[..2])]]);
-        let all = Vec::from_iter((0..300).map(|seed| faults.draw(&mut Random::stream(seed, 0))));
+        let all = Vec::from_iter((0..300).map(|seed| faults.draw(usize::MAX, 4, &mut Random::stream(seed, 0))));
         for drawn in &all {
             assert!(!drawn.nodes.is_empty() && drawn.nodes.iter().filter(|id| **id != CLIENT).count() <= 2);
             assert!(drawn.delay <= DELAY_MAX && !drawn.inputs.contains(&Input::Cut(CLIENT, SERVERS[2])));
@@ -269,6 +323,19 @@ mod tests {
         assert!(all.iter().any(|drawn| drawn.delay > Micros::from_ms(300)));
         let missing = Vec::from_iter(faults.not_survived().into_iter().map(|(kind, why)| (kind, why.is_some())));
         assert_eq!(missing, [(Lasting::SlowLink, false)]);
+    }
+
+    #[test]
+    fn a_node_may_have_two_faults_within_one_limit_and_duplicates_too() {
+        let faults = faults(vec![vec![Faulty::among(&SERVERS, 1).slow(DELAY_MAX).slow_links(&SERVERS, DELAY_MAX)]]);
+        let all = Vec::from_iter((0..100).map(|seed| faults.draw(1, 3, &mut Random::stream(seed, 0))));
+        assert!(all.iter().all(|drawn| drawn.delay <= DELAY_MAX));
+        let has_all = |drawn: &Drawn| {
+            drawn.inputs.iter().any(|it| matches!(it, Input::Node(_, NodeFault::Slow(_))))
+                && drawn.inputs.iter().any(|it| matches!(it, Input::Link(_, LinkChange::Latency(_))))
+                && drawn.inputs.iter().any(|it| matches!(it, Input::Link(_, LinkChange::Duplication(_))))
+        };
+        assert!(all.iter().any(has_all));
     }
 
     #[test]

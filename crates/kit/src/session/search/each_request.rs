@@ -3,6 +3,7 @@
 
 use crate::session::lesson::traits::{RequestOf, Taught};
 use crate::session::lesson::trial::Success;
+use core::cell::Cell;
 use core::hash::{Hash, Hasher};
 use engine::checks::{Monitor, Signal};
 use engine::i18n::{Lang, Text, text};
@@ -19,6 +20,8 @@ pub(super) struct Demand<L: Taught> {
     pub settling: Micros,
     /// How long a request may take.
     pub patience: Micros,
+    /// Counts the judged requests that were served.
+    pub served: Rc<Cell<u64>>,
 }
 
 /// A request that waits for its success.
@@ -79,6 +82,7 @@ impl<L: Taught> EachRequest<L> {
             // An event does not say which request it serves, so it counts for the oldest.
             (_, Success::Event(is_success)) if !self.open.is_empty() && is_success(world, record) => {
                 self.open.remove(0);
+                self.demand.served.update(|count| count + 1);
             }
             (What::Invoked { node, op, request }, Success::Reply(_)) => {
                 // Not by its words: a client may fill in a value, or the server that it has chosen.
@@ -91,6 +95,7 @@ impl<L: Taught> EachRequest<L> {
                 let is_served = reply.as_ref().is_some_and(is_success);
                 let index = self.open.iter().position(|it| it.client == *node && it.op == Some(*op))?;
                 let open = self.open.remove(index);
+                self.demand.served.update(|count| count + u64::from(is_served));
                 // Some clients drop their request when their user makes another.
                 let is_replaced = reply.is_none() && self.open.iter().any(|it| it.client == *node && it.at == at);
                 if !is_served && !is_replaced {

@@ -1,11 +1,9 @@
 //! One run of a lesson under a random plan of faults.
 
-use super::moment::LessonSpec;
 use super::shrink::{CONTINUATION, Shrunk, WHOLE_RUN, shrink};
-use super::start::{NOT_BOOTED, Start};
+use super::start::Start;
 use crate::session::api::limits::LinkError;
-use crate::session::lesson::params::{ParamError, Params};
-use crate::session::lesson::traits::Taught;
+use crate::session::lesson::params::Params;
 use engine::explore::{Act, Planned};
 use engine::i18n::Text;
 use engine::internal::attempt::{Attempt, Broken};
@@ -27,6 +25,9 @@ pub struct FuzzOutcome {
     pub violation: Option<FuzzViolation>,
     /// The properties that were not claimed at its end, because its faults broke their assumptions.
     pub unclaimed: Vec<&'static str>,
+    /// How much it tried of what its search is for: the faults of a usual run, the steps from saved worlds, the messages
+    /// that were held across a restart, or the requests and promises that were judged under lasting faults.
+    pub reached: u64,
 }
 
 /// A property that random faults violated.
@@ -46,33 +47,19 @@ pub struct FuzzViolation {
     pub link: Result<String, LinkError>,
 }
 
-/// Runs a lesson under the random plan for `seed`: acts of every kind, then a quiet period. An *eventually* that is
-/// not satisfied by the end of that period counts as violated.
-pub fn fuzz<L: Taught>(params: &Params, seed: u64) -> Result<FuzzOutcome, ParamError> {
-    fuzz_disks::<L>(params, seed, &[])
+pub(super) fn usual(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
+    let (attempt, _) = start.search(start.seed, faults, None);
+    let reached = attempt.acts.iter().filter(|act| act.input.is_fault()).count();
+    outcome(start, attempt, reached as u64)
 }
 
-/// Like [`fuzz`], with these kinds of disk fault added to the plan.
-pub fn fuzz_disks<L: Taught>(params: &Params, seed: u64, faults: &[DiskFault]) -> Result<FuzzOutcome, ParamError> {
-    Start::new(LessonSpec::of::<L>(), params, seed, NOT_BOOTED).map(|start| fuzz_from(&start, faults))
+pub(super) fn guided(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
+    let mut guided = start.guided(start.seed);
+    let (attempt, steps) = start.search(start.seed, faults, Some(&mut guided));
+    FuzzOutcome { steps, ..outcome(start, attempt, guided.steps()) }
 }
 
-fn fuzz_from(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
-    outcome(start, start.search(start.seed, faults, None).0)
-}
-
-/// Like [`fuzz_disks`]. If the plan violates nothing, a guided search follows: it goes on from saved worlds, and aims
-/// faults at events.
-pub fn fuzz_guided<L: Taught>(params: &Params, seed: u64, faults: &[DiskFault]) -> Result<FuzzOutcome, ParamError> {
-    Start::new(LessonSpec::of::<L>(), params, seed, NOT_BOOTED).map(|start| fuzz_guided_from(&start, faults))
-}
-
-fn fuzz_guided_from(start: &Start, faults: &[DiskFault]) -> FuzzOutcome {
-    let (attempt, steps) = start.search(start.seed, faults, Some(&mut start.guided(start.seed)));
-    FuzzOutcome { steps, ..outcome(start, attempt) }
-}
-
-pub(super) fn outcome(start: &Start, attempt: Attempt) -> FuzzOutcome {
+pub(super) fn outcome(start: &Start, attempt: Attempt, reached: u64) -> FuzzOutcome {
     let broke = attempt.broke.clone();
     FuzzOutcome {
         seed: start.seed,
@@ -81,6 +68,7 @@ pub(super) fn outcome(start: &Start, attempt: Attempt) -> FuzzOutcome {
         acts: attempt.acts,
         until: attempt.until,
         unclaimed: attempt.unclaimed,
+        reached,
     }
 }
 
@@ -108,35 +96,13 @@ pub struct Minimised {
     pub runs: u32,
 }
 
-/// Shrinks the violation that the random faults of `seed` cause, within `runs_max` runs; `None` if they cause none. The
-/// disk faults are those of [`fuzz_disks`].
-pub fn minimise<L: Taught>(
-    params: &Params,
-    seed: u64,
-    faults: &[DiskFault],
-    runs_max: u32,
-) -> Result<Option<Minimised>, ParamError> {
-    let start = Start::new(LessonSpec::of::<L>(), params, seed, NOT_BOOTED)?;
-    Ok(minimise_from(start, faults, runs_max))
-}
-
-fn minimise_from(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
+pub(super) fn minimise_usual(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
     let (attempt, _) = start.search(start.seed, faults, None);
     minimised(start, attempt, runs_max)
 }
 
-/// Like [`minimise`], for the violation that [`fuzz_guided`] finds. It first searches on for a shorter run.
-pub fn minimise_guided<L: Taught>(
-    params: &Params,
-    seed: u64,
-    faults: &[DiskFault],
-    runs_max: u32,
-) -> Result<Option<Minimised>, ParamError> {
-    let start = Start::new(LessonSpec::of::<L>(), params, seed, NOT_BOOTED)?;
-    Ok(minimise_guided_from(start, faults, runs_max))
-}
-
-fn minimise_guided_from(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
+/// It first searches on for a shorter run.
+pub(super) fn minimise_guided(start: Start, faults: &[DiskFault], runs_max: u32) -> Option<Minimised> {
     let (mut guided, mut runs) = (start.guided(start.seed), 0);
     let (attempt, _) = start.search(start.seed, faults, Some(&mut guided));
     let shortest = guided.shortest(attempt, runs_max, &mut |runs_so_far, _| {
@@ -157,18 +123,7 @@ pub(super) fn minimised(start: Start, attempt: Attempt, runs_max: u32) -> Option
     })
 }
 
-/// Plays a run again, to see whether a property that it did not claim was in fact broken. If so, returns the run up to
-/// there, shrunk within `runs_max` runs.
-pub fn broken_in_fact<L: Taught>(
-    params: &Params,
-    run: &FuzzOutcome,
-    property: &str,
-    runs_max: u32,
-) -> Option<Minimised> {
-    broken_in_fact_from(Start::new(LessonSpec::of::<L>(), params, run.seed, NOT_BOOTED).ok()?, run, property, runs_max)
-}
-
-fn broken_in_fact_from(start: Start, run: &FuzzOutcome, property: &str, runs_max: u32) -> Option<Minimised> {
+pub(super) fn broken_in_fact(start: Start, run: &FuzzOutcome, property: &str, runs_max: u32) -> Option<Minimised> {
     let start = Start { moment: start.moment.in_fact(Some(property))?, ..start };
     let acts = Vec::from_iter(run.acts.iter().map(|act| Planned::once(act.at, act.input.clone())));
     let attempt = start.moment.attempt(&acts, run.until, None);

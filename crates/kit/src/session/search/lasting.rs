@@ -3,6 +3,10 @@
 //!
 //! A run begins with the usual random faults. It repairs all but those drawn from [`crate::session::Claims::tolerance`].
 //! Then the clients take turns, with one request in each *round*. The first rounds let the system settle.
+//!
+//! Passing faults, requests of other kinds, or a second faulty node at a bad moment can leave a correct protocol rightly
+//! stuck, and only its state shows that. A bug could excuse itself in the same way. So a *calm* run has none of these, and
+//! nothing that the protocol does under its lasting faults excuses it.
 
 use super::each_request::{Demand, EachRequest};
 use super::fuzz::{FuzzOutcome, Minimised, outcome, violation};
@@ -13,6 +17,7 @@ use crate::session::lesson::params::{ParamError, Params};
 use crate::session::lesson::tolerance::{Drawn, EACH_REQUEST, LastingFaults, Tolerance};
 use crate::session::lesson::traits::{RequestOf, Taught};
 use crate::session::lesson::trial::{Success, TrialRequest};
+use core::cell::Cell;
 use engine::checks::{Kind, Watch};
 use engine::explore::random::Plan;
 use engine::explore::{Limits, Planned, run};
@@ -25,6 +30,11 @@ use std::rc::Rc;
 /// The random streams for faults and for requests, separate from those of worlds and other plans.
 const FAULTS_STREAM: u64 = 1 << 55;
 const REQUESTS_STREAM: u64 = 1 << 56;
+const CALM_STREAM: u64 = 1 << 57;
+/// One run in so many is calm.
+const CALM_EVERY: u64 = 3;
+/// In a calm run, the system has so many paces to start.
+const CALM_PACES: u64 = 12;
 /// The passing faults go on for one of these numbers of paces.
 const FAULTS_PACES: [u64; 4] = [1, 3, 6, 12];
 const SETTLING_ROUNDS: u64 = 8;
@@ -51,6 +61,9 @@ struct Schedule {
     plan: Plan,
     lasting: Drawn,
     round: Micros,
+    is_calm: bool,
+    /// How many requests have been judged and served. A run without such requests counts its judged promises.
+    judged: Rc<Cell<u64>>,
     /// The promises of progress whose condition has failed in this run.
     unclaimed: Vec<&'static str>,
 }
@@ -89,14 +102,14 @@ impl LastingSearch {
     }
 
     /// Plays the run of a seed.
-    pub fn run(&self, params: &Params, seed: u64) -> Result<FuzzOutcome, ParamError> {
-        let Played { start, attempt, .. } = self.play(params, seed)?;
-        Ok(outcome(&start, attempt))
+    pub(super) fn run(&self, params: &Params, seed: u64) -> Result<FuzzOutcome, ParamError> {
+        let Played { start, schedule, attempt } = self.play(params, seed)?;
+        Ok(outcome(&start, attempt, schedule.judged.get()))
     }
 
     /// Shrinks the violation that [`Self::run`] finds, within `runs_max` runs. The nodes stay, since what is tolerated
     /// depends on their number.
-    pub fn minimise(&self, params: &Params, seed: u64, runs_max: u32) -> Result<Option<Minimised>, ParamError> {
+    pub(super) fn minimise(&self, params: &Params, seed: u64, runs_max: u32) -> Result<Option<Minimised>, ParamError> {
         let Played { start, schedule, attempt } = self.play(params, seed)?;
         let Some(broke) = attempt.broke else { return Ok(None) };
         let latency = (self.lesson.config)(&start.params, seed).link.latency;
@@ -136,22 +149,30 @@ impl LastingSearch {
 
     fn play_stretched(&self, start: &Start, stretch: u64) -> Played {
         let mut random = Random::stream(start.seed, FAULTS_STREAM);
-        let lasting = self.faults(&start.params).unwrap_or_default().draw(&mut random);
+        let is_calm = Random::stream(start.seed, CALM_STREAM).below(CALM_EVERY) == 0;
+        let (faulty_max, node_count) = (if is_calm { 1 } else { usize::MAX }, start.ids().count() as u16);
+        let lasting = self.faults(&start.params).unwrap_or_default().draw(faulty_max, node_count, &mut random);
         let pace = (self.lesson.pace)(&start.params);
-        let quiet_from = Micros(pace.0 * FAULTS_PACES[random.below(FAULTS_PACES.len() as u64) as usize]);
-        let mut plan = start.short_plan(quiet_from);
-        add_lasting_faults(&mut plan, &lasting.inputs, random.span(Micros(1), quiet_from));
+        let (mut plan, faults_at) = if is_calm {
+            let quiet_from = Micros(pace.0 * CALM_PACES);
+            (Plan { acts: Vec::new(), quiet_from, until: quiet_from }, quiet_from)
+        } else {
+            let quiet_from = Micros(pace.0 * FAULTS_PACES[random.below(FAULTS_PACES.len() as u64) as usize]);
+            (start.short_plan(quiet_from), random.span(Micros(1), quiet_from))
+        };
+        add_lasting_faults(&mut plan, &lasting.inputs, faults_at);
         let round = Micros((pace.0 + DELAYS_IN_A_ROUND * lasting.delay.0) * stretch);
-        plan.until = quiet_from + Micros(round.0 * (SETTLING_ROUNDS + JUDGED_ROUNDS + PATIENCE_ROUNDS + 1));
-        let mut schedule = Schedule { plan, lasting, round, unclaimed: Vec::new() };
+        plan.until = plan.quiet_from + Micros(round.0 * (SETTLING_ROUNDS + JUDGED_ROUNDS + PATIENCE_ROUNDS + 1));
+        let mut schedule = Schedule { plan, lasting, round, is_calm, judged: Rc::default(), unclaimed: Vec::new() };
         let mut start = Start { moment: (self.prepare)(start, &mut schedule), ..start.clone() };
         let mut attempt = start.moment.attempt(&schedule.plan.acts, schedule.plan.until, None);
         // A lesson that has withdrawn its promise of service owes no answer.
         let is_unserved = attempt.broke.as_ref().is_some_and(|broke| broke.property == EACH_REQUEST);
-        if is_unserved && attempt.unclaimed.iter().any(|id| (self.is_service)(id)) {
+        if is_unserved && !is_calm && attempt.unclaimed.iter().any(|id| (self.is_service)(id)) {
             start.moment = start.moment.with(&mut |id, _, _| id != EACH_REQUEST);
             attempt = start.moment.attempt(&schedule.plan.acts, schedule.plan.until, None);
             schedule.unclaimed.push(EACH_REQUEST);
+            schedule.judged.set(0);
         }
         attempt.unclaimed.append(&mut schedule.unclaimed);
         Played { start, schedule, attempt }
@@ -174,6 +195,7 @@ fn add_lasting_faults(plan: &mut Plan, faults: &[Input], at: Micros) {
 fn cure(fault: &Input, latency: Latency) -> Option<Input> {
     match fault {
         Input::Link(links, LinkChange::Latency(_)) => Some(Input::Link(*links, LinkChange::Latency(latency))),
+        Input::Link(links, LinkChange::Duplication(_)) => Some(Input::Link(*links, LinkChange::Duplication(0))),
         _ => fault.undo(),
     }
 }
@@ -234,6 +256,12 @@ fn prepare<L: Taught>(start: &Start, schedule: &mut Schedule) -> Rc<dyn Moment> 
     let judged = judged_request::<L>(&start.params);
     let mut rehearsal = moment.0.world.clone();
     add_requests::<L>(&mut rehearsal, start.seed, judged.as_ref(), schedule);
+    if schedule.is_calm {
+        rehearsal = moment.0.world.clone();
+        run(&mut rehearsal, &mut [], &[], Limits { until: schedule.plan.quiet_from, steps_max: STEPS_MAX });
+    }
+    let settled_at = schedule.plan.quiet_from + schedule.rounds(SETTLING_ROUNDS);
+    let has_requests = judged.is_some() && schedule.plan.acts.last().is_some_and(|act| act.at >= settled_at);
     let watches = &mut moment.0.watches;
     if let Some(TrialRequest { is_request, success, .. }) = judged {
         watches.push(each_request::<L>(is_request, success, schedule));
@@ -242,6 +270,9 @@ fn prepare<L: Taught>(start: &Start, schedule: &mut Schedule) -> Rc<dyn Moment> 
     if tolerance::<L>(&start.params).is_some_and(|it| !(it.precondition)(&rehearsal, &schedule.lasting.nodes)) {
         let of_progress = watches.extract_if(.., |watch| watch.kind == Kind::Eventually || watch.id == EACH_REQUEST);
         schedule.unclaimed.extend(of_progress.map(|watch| watch.id));
+    }
+    if !has_requests {
+        schedule.judged.set(watches.iter().filter(|watch| watch.kind == Kind::Eventually).count() as u64);
     }
     Rc::new(moment)
 }
@@ -257,6 +288,7 @@ fn each_request<L: Taught>(
         faulty: schedule.lasting.nodes.clone(),
         settling: schedule.rounds(SETTLING_ROUNDS),
         patience: schedule.rounds(PATIENCE_ROUNDS),
+        served: schedule.judged.clone(),
     };
     let claim = Text::new("Each request of a healthy client is served.", "健康客户端的每个请求都得到服务。");
     Watch::always(EACH_REQUEST, claim.clone(), claim, EachRequest::new(demand))
@@ -276,7 +308,7 @@ fn add_requests<L: Taught>(
         run(world, &mut [], &acts[played..], Limits { until, steps_max: STEPS_MAX });
         played = acts.len();
         let mut requests = match judged {
-            Some(judged) if round > ANY_REQUEST_ROUNDS => judged.among::<L>(world),
+            Some(judged) if schedule.is_calm || round > ANY_REQUEST_ROUNDS => judged.among::<L>(world),
             _ => super::moment::requests::<L>(world),
         };
         requests.retain(|(client, request)| world.check(&Input::Request(*client, request.clone())).is_ok());

@@ -11,9 +11,10 @@ use crate::session::lesson::params::{EDITION, Param, ParamError, ParamKind, Para
 use crate::session::lesson::traits::Taught;
 use crate::session::run::session::Session;
 use engine::checks::Kind;
+use engine::explore::Act;
 use engine::i18n::Text;
 use engine::internal::attempt::Attempt;
-use engine::sim::{Random, has_disks};
+use engine::sim::{Input, MessageFault, NodeFault, Random, has_disks};
 use std::rc::Rc;
 
 /// The random streams for settings and for the number of wipes, separate from those of worlds and plans.
@@ -73,18 +74,19 @@ impl LateSearch {
     }
 
     /// Plays the plan of a seed in exactly these settings.
-    pub fn run(&self, params: &Params, seed: u64) -> Result<FuzzOutcome, ParamError> {
+    pub(super) fn run(&self, params: &Params, seed: u64) -> Result<FuzzOutcome, ParamError> {
         let (start, attempt) = self.attempt(params, seed, None)?;
-        Ok(outcome(&start, attempt))
+        let reached = count_late_messages(&attempt.acts);
+        Ok(outcome(&start, attempt, reached))
     }
 
     /// Shrinks the violation that [`Self::run`] finds, within `runs_max` runs.
-    pub fn minimise(&self, params: &Params, seed: u64, runs_max: u32) -> Result<Option<Minimised>, ParamError> {
+    pub(super) fn minimise(&self, params: &Params, seed: u64, runs_max: u32) -> Result<Option<Minimised>, ParamError> {
         let (start, attempt) = self.attempt(params, seed, None)?;
         Ok(minimised(start, attempt, runs_max))
     }
 
-    /// Whether the judge of histories alone finds a violation in [`Self::run`]. `None` if these settings have no judge.
+    /// Whether the judge of histories alone finds a violation in the run of a seed. `None` if these settings have no judge.
     pub fn is_history_wrong(&self, params: &Params, seed: u64) -> Result<Option<bool>, ParamError> {
         if !self.has_history_judge(params) {
             return Ok(None);
@@ -111,6 +113,20 @@ impl LateSearch {
         let attempt = start.moment.attempt(&plan.acts, until, only);
         Ok((start, attempt))
     }
+}
+
+/// The messages that were held before a restart, and delivered after it.
+fn count_late_messages(acts: &[Act]) -> u64 {
+    let (mut held, mut held_across, mut count) = (Vec::new(), Vec::new(), 0);
+    for act in acts {
+        match act.input {
+            Input::Message(id, MessageFault::Hold) => held.push(id),
+            Input::Node(_, NodeFault::Restart | NodeFault::RestartWiped) => held_across.append(&mut held),
+            Input::Message(id, MessageFault::DeliverNow) if held_across.contains(&id) => count += 1,
+            _ => {}
+        }
+    }
+    count
 }
 
 fn objection<L: Taught>(run: &Session) -> Option<Text> {

@@ -5,11 +5,11 @@ pub(super) mod explore;
 pub(super) mod failure_search;
 pub(super) mod fuzz;
 pub(super) mod lasting;
-#[cfg(not(target_arch = "wasm32"))]
 pub(super) mod late;
 mod late_plan;
 pub(super) mod linearity;
 mod moment;
 pub(super) mod parallel;
+pub(super) mod seeded;
 mod shrink;
 pub(super) mod start;
