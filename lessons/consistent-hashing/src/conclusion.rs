@@ -211,7 +211,7 @@ fn after_drop(aftermath: &Aftermath<Ch>, lang: Lang) -> Option<String> {
                 "R1 会重发变更，直到每个成员都确认。"
             )
         }
-        Message::Fetch { .. } | Message::Transfer(..) | Message::Handover(..) => {
+        Message::Fetch { .. } | Message::Transfer(..) | Message::Handover(..) | Message::Keys(..) => {
             say!(lang, "A node asks for its keys again until it has them.", "节点会反复索取它的键，直到拿到为止。")
         }
         _ => say!(lang, "A request that gets no answer is sent again.", "得不到答复的请求会被重发。"),

@@ -5,7 +5,6 @@
 //! a guarantee once its assumption is broken, and `regardless` still reports the damage.
 
 mod readable;
-mod repeats;
 mod writes;
 
 use super::setup::BROKEN;

@@ -67,6 +67,15 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             label: ("copied", "已复制"),
             description: ("stored", "已存储"),
         }
+        Reserve(_, reservation) => {
+            kind: Control, exchange: Asks, letters: "V", handler: "on_reserve",
+            label: ("reserve", "预留"),
+            description: ("reserve version {} of {}", "预留 {1} 的版本 {0}", reservation.version.counter, reservation.key),
+        }
+        Reserved(..) => {
+            kind: Control, exchange: Acks, letters: "V+", handler: "on_reserved",
+            label: ("reserved", "已预留"),
+        }
         Ping => {
             kind: Periodic, exchange: Asks, letters: "P", handler: "on_storage_message",
             label: ("alive?", "在吗？"),
@@ -112,12 +121,12 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             label: ("asks for {}", "索取 {}", counted(keys.len(), lang)),
             description: ("asks for {} keys: {}", "索取 {} 个键：{}", keys.len(), first(keys.iter())),
         }
-        Transfer(_, items) | Handover(_, items, _) if items.len() == 1 => {
+        Transfer(_, items) | Handover(_, items, _) | Keys(_, items, _) if items.len() == 1 => {
             kind: Data, exchange: Answers, letters: "T", handler: "on_transfer",
             label: ("copy", "复制"), chip: chip(&items[0].0),
             description: ("hands 1 key over: {}", "移交 1 个键：{}", items[0].0),
         }
-        Transfer(_, items) | Handover(_, items, _) => {
+        Transfer(_, items) | Handover(_, items, _) | Keys(_, items, _) => {
             kind: Data, exchange: Answers, letters: "T", handler: "on_transfer",
             label: ("copy {} keys", "复制 {} 个键", items.len()),
             description: (

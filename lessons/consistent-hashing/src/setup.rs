@@ -50,7 +50,7 @@ broken! {
         breaks: "readable",
         found_within_runs: 100,
         example_settings: ["nodes" = 3, "clients" = 1],
-        example_seed: 218,
+        example_seed: 240,
     }
     Variant::LastNode => {
         id: "last-node",
@@ -120,10 +120,10 @@ pub static PARAMS: [Param; 13] = [
         label: ("Each client asks every", "客户端自动请求间隔"),
         help: ("Zero: clients send requests only when you tell them to.", "0 表示只在你要求时才发请求。")),
     param!("rule", built of RULES),
-    param!(edition, newest: 4,
+    param!(edition, newest: 5,
         help: (
-            "In edition 1, a ring of only R nodes never refills a node that lost its disk. In editions 1 to 3, a repeated write can undo a later one, a new disk can miss a write, and a crash and a lost disk together can block writes.",
-            "在第 1 版中，只有 R 个节点的环不会为丢失磁盘的节点补回数据。在第 1 至 3 版中，重发的写入可能覆盖更晚的写入，新磁盘可能漏掉写入，崩溃与磁盘丢失同时发生还可能阻塞写入。",
+            "In edition 1, a ring of only R nodes never refills a node that lost its disk. In editions 1 to 4, a repeated write can undo a later one. In editions 1 to 3, a new disk can miss a write, and a crash and a lost disk together can block writes.",
+            "在第 1 版中，只有 R 个节点的环不会为丢失磁盘的节点补回数据。在第 1 至 4 版中，重发的写入可能覆盖更晚的写入。在第 1 至 3 版中，新磁盘可能漏掉写入，崩溃与磁盘丢失同时发生还可能阻塞写入。",
         )),
     param!("story",
         among [

@@ -107,7 +107,7 @@ fn latest_write(seen: &Seen<'_, Ch>) -> Option<Subject> {
 }
 
 fn transfers(seen: &Seen<'_, Ch>) -> Option<Subject> {
-    seen.all_carrying(|it| matches!(it, Message::Transfer(..) | Message::Handover(..)))
+    seen.all_carrying(|it| matches!(it, Message::Transfer(..) | Message::Handover(..) | Message::Keys(..)))
 }
 
 fn keys_and_members(seen: &Seen<'_, Ch>) -> Pins {

@@ -17,7 +17,11 @@ pub fn declared(config: &Ch, pace: Micros) -> Tolerance<Ch> {
     let nodes = Faulty::among(&storage, count_max).down().cut(&routers).slow(pace).slow_links(&all, pace);
     let other_routers =
         Faulty::among(&routers[1..], routers.len() - 1).down().cut(&all).slow(pace).slow_links(&all, pace);
-    let other_clients = Faulty::among(&clients, clients.len() - 1).down().cut(&routers).slow(pace);
+    let other_clients = Faulty::among(&clients, clients.len() - 1)
+        .down()
+        .cut(&routers)
+        .slow(pace)
+        .excusing("progress", ("the healthy clients may happen only to read", "健康的客户端可能碰巧只做读取"));
     let everybody =
         Faulty::among(&all, all.len()).slow(config.attempt_timeout).slow_links(&all, config.attempt_timeout);
     let all_needed = ("each key has one copy, and there is only one router", "每个键只有一份副本，路由器也只有一个");

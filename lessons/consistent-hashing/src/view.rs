@@ -5,7 +5,7 @@ use super::census::Census;
 use super::idea::{self, is_idea};
 use super::words::{labels, op};
 use super::{Ch, HashingLesson, backdrop, chart, outlook, plates, ranges};
-use crate::protocol::{Call, Key, Members, Node, Write, node_label};
+use crate::protocol::{Call, Key, Members, Node, Receipt, Write, node_label};
 use engine::i18n::Lang;
 use engine::sim::{NodeId, Slot, World};
 use kit::scene::{self, Chart, NodeKind, Point, Tint, Zone};
@@ -112,10 +112,14 @@ pub fn rows(config: &Ch, id: NodeId, slot: &Slot<Ch>, lang: Lang) -> Vec<ViewRow
     if config.is_storage(id) {
         let items = config.key_ids().filter_map(|key| Some(format!("{key}={}", disk.item(key)?.value)));
         add("items", "存储的键", joined(items, " "), ON_DISK);
-        let receipts = config.key_ids().flat_map(|key| config.receipts(disk, key));
-        let receipts =
-            receipts.map(|it| format!("{}: C{} #{}", it.key, it.client.0 - config.first_client() + 1, it.number));
-        add("receipts", "回执", joined(receipts, ", "), ON_DISK);
+        let request = |it: Receipt| format!("{}: C{} #{}", it.key, it.client.0 - config.first_client() + 1, it.number);
+        if config.edition.is_before(5) {
+            let receipts = config.key_ids().flat_map(|key| config.receipts(disk, key));
+            add("receipts", "回执", joined(receipts.map(request), ", "), ON_DISK);
+        } else {
+            let reserved = disk.reservations.iter().map(|it| request(config.receipt_for(it.key, it.call)));
+            add("reservations", "预留", joined(reserved, ", "), ON_DISK);
+        }
         add("ring", "环", members(&disk.view.members), ON_DISK);
         add("next ring", "下一个环", pending, ON_DISK);
         add("in sync for", "已同步到环", disk.synced_epoch.to_string(), ON_DISK);

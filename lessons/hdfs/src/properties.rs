@@ -84,10 +84,10 @@ impl Claims for This {
                 "never-delete-last",
                 text("The last replica stays", "不删最后的副本"),
                 text(
-                    "No order deletes the last valid replica of an existing file, or leaves it only on stale nodes that are down.",
-                    "任何命令都不会删除现存文件的最后一个有效副本，也不会只在失联且已宕机的节点上留下副本。",
+                    "No order deletes the last valid replica of an existing file, or leaves it only on nodes that had crashed before the name node saw a reason to delete.",
+                    "任何命令都不会删除现存文件的最后一个有效副本，也不会只在名称节点发现删除理由之前就已崩溃的节点上留下副本。",
                 ),
-                hits_on(|world, records| own_last_deleted(world, records).or_else(|| left_on_silent(world, records))),
+                stateful_monitor(last_replica_deleted),
             )
             .with_goal(released::last_replica())
             .unless(journal_loss()),
@@ -357,19 +357,35 @@ fn last_deleted_among(world: &Cluster, records: &Records, may_hold: fn(&File, No
     })
 }
 
-/// Reports an order to delete the only replica on a running node, if the name node knows that the others are silent.
-fn left_on_silent(world: &Cluster, records: &Records) -> Option<Text> {
+/// What the name node's clock showed when each node last crashed.
+type CrashTimes = Vec<Micros>;
+
+fn last_replica_deleted(crashed_at: &mut CrashTimes, world: &Cluster, records: &Records) -> Option<Text> {
+    for id in records.iter().filter_map(|record| record.crashed()) {
+        crashed_at.resize(world.slots().len(), Micros::ZERO);
+        crashed_at[id.index()] = world.slots()[world.protocol().name_node().index()].clock.monotonic(world.now());
+    }
+    own_last_deleted(world, records).or_else(|| left_on_crashed(crashed_at, world, records))
+}
+
+/// Reports an order to delete the only replica on a running node, if the other holders were down already when the name
+/// node saw its reason.
+fn left_on_crashed(crashed_at: &[Micros], world: &Cluster, records: &Records) -> Option<Text> {
     find_in_notes(records, |_, note| {
-        let Note::Excess(block, id) = *note else {
+        let (Note::Excess(block, id) | Note::Bad(block, id)) = *note else {
             return None;
         };
-        let (kept, name) = (counted(world, block), letter(block));
-        let stale_and_down = name_node(world)?.stale.0 & down_nodes(world).0;
-        let is_last_running = kept.0 & !stale_and_down == 0 && available(world, block).has(id);
+        let noticed = name_node(world)?.blocks[usize::from(block)].excess_since;
+        let was_down = |other: NodeId| {
+            down_nodes(world).has(other)
+                && noticed.is_none_or(|noticed| crashed_at.get(other.index()).is_some_and(|at| *at < noticed))
+        };
+        let is_last_running = counted(world, block).all(was_down) && available(world, block).has(id);
+        let name = letter(block);
         (file(world, block)?.wanted > 0 && is_last_running).then(|| {
             text!(
-                "D{id} is told to delete file {name}, although all other holders are stale and down.",
-                "其他持有者都已失联并宕机，D{id} 却被命令删除文件 {name}。"
+                "D{id} is told to delete file {name}, although all other holders had crashed before.",
+                "其他持有者此前都已崩溃，D{id} 却被命令删除文件 {name}。"
             )
         })
     })

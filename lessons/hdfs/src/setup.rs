@@ -130,10 +130,10 @@ static PARAMS: [Param; 19] = [
         label: ("Decommissioned nodes", "退役节点数"),
         help: ("They hand their blocks over to other nodes.", "它们把数据块移交给其他节点。")),
     param!("rule", built of RULES),
-    param!(edition, newest: 3,
+    param!(edition, newest: 4,
         help: (
-            "Edition 1 counts dead racks too, and ignores the rack of a copy's source. Editions 1 and 2 may delete the replicas of running nodes, and keep only that of a crashed one.",
-            "第 1 版把已死亡的机架也计算在内，且不考虑复制源所在的机架。第 1、2 版可能删掉运行中节点上的副本，只留下已崩溃节点上的那一个。",
+            "Edition 1 counts dead racks too, and ignores the rack of a copy's source. Editions 1 to 3 may delete the replicas of running nodes, and keep only that of a crashed one.",
+            "第 1 版把已死亡的机架也计算在内，且不考虑复制源所在的机架。第 1 至 3 版可能删掉运行中节点上的副本，只留下已崩溃节点上的那一个。",
         )),
     param!("story",
         among ["write" => ("Writing a file", "写入文件"), "heal" => ("Losing a node", "失去节点之后")],

@@ -131,7 +131,8 @@ fn bad_replicas_are_discarded_except_for_the_last() {
         let mut world = ready(&[]);
         let mut acts: Vec<Input> = holders(&world, 0).map(|id| Input::node(id, NodeFault::Lie(BAD_NIC))).collect();
         acts.push(kit::ask(CLIENT, &request));
-        play(&mut world, &acts, 150);
+        // Each deletion waits for the holders to confirm a check.
+        play(&mut world, &acts, 220);
         let left = if request == Request::Get(Some(0)) { 1 } else { 2 };
         assert_eq!(holders(&world, 0).size(), left);
         play(&mut world, &[], 1_500);

@@ -17,6 +17,7 @@ fn order(order: Order, lang: Lang) -> String {
     match order {
         Order::Copy(block, to) => say!(lang, "copy file {0} to D{1}", "把文件 {0} 复制到 D{1}", letter(block), to),
         Order::Delete(block) => say!(lang, "delete file {0}", "删除文件 {0}", letter(block)),
+        Order::Check(block) => say!(lang, "confirm that you run, as a holder of file {0}", "作为文件 {0} 的持有者，请确认你仍在运行", letter(block)),
         Order::Recover(block, stamp, _) => say!(lang, "recover file {0} with stamp {1}", "用世代戳 {1} 恢复文件 {0}", letter(block), stamp),
     }
 }
@@ -56,6 +57,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
             label: {match &orders[0] {
                 Order::Copy(block, to) => Capsule::new(say!(lang, "copy {} to D{to}", "把 {} 复制到 D{to}", name(block))),
                 Order::Delete(block) => Capsule::new(lang.pick("delete", "删除")).with_chip(file(block)),
+                Order::Check(_) => Capsule::new(lang.pick("still there?", "还在吗？")),
                 Order::Recover(block, ..) => Capsule::new(lang.pick("recover", "恢复")).with_chip(file(block)),
             }},
             description: {join_with(orders.iter().map(|it| order(*it, lang)), "; ")},

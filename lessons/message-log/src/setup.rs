@@ -142,10 +142,10 @@ static PARAMS: [Param; 9] = [
         )),
     param!(latency 1..=40, default: 40),
     param!("rule", built of RULES),
-    param!(edition, newest: 2,
+    param!(edition, newest: 3,
         help: (
-            "In edition 1, a late fetch can bring a broker that has lost its disk back into the in-sync set.",
-            "在第 1 版中，迟到的拉取可能让丢失了磁盘的代理重新加入同步集合。",
+            "In edition 1, a late fetch can bring a broker that has lost its disk back into the in-sync set. In editions 1 and 2, an event can stay in the outbox for ever if its confirmations are slow.",
+            "在第 1 版中，迟到的拉取可能让丢失了磁盘的代理重新加入同步集合。在第 1、2 版中，如果确认来得慢，事件可能永远留在发件箱里。",
         )),
 ];
 

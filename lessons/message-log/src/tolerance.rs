@@ -21,6 +21,10 @@ pub fn declared(log: &MessageLog, pace: Micros) -> Tolerance<MessageLog> {
     let slow = Faulty::among(&brokers, spare).slow(pace).slow_links(&nodes, pace);
     let readers = || Faulty::among(&consumers, consumers.len() - 1).down().slow(pace).slow_links(&nodes, pace);
     let all = Faulty::among(&nodes, nodes.len()).slow(log.beat()).slow_links(&nodes, log.beat());
+    // The outbox keeps each event, so the app may be slower than its own timeout.
+    let very_late = Micros(3 * log.timeout.0);
+    let slow_app =
+        Faulty::among(&[log.producer()], log.has_outbox().into()).slow(very_late).slow_links(&brokers, very_late);
     let all_needed =
         ("every broker must be in sync, and there is only one consumer", "每个代理都必须同步，而消费者只有一个");
     let only_silence = (
@@ -30,6 +34,7 @@ pub fn declared(log: &MessageLog, pace: Micros) -> Tolerance<MessageLog> {
     Tolerance::of([down, readers()])
         .or([slow, readers()])
         .or([all])
+        .or([slow_app])
         .not(Lasting::Down, all_needed)
         .not(Lasting::Cut, only_silence)
         .provided(has_candidate)

@@ -171,10 +171,10 @@ pub static PARAMS: [Param; 19] = [
         default: "disk",
         label: ("Servers keep the view", "服务器把视图保存在"),
         help: ("A server that forgets the view cannot refuse an old primary.", "忘记视图的服务器无法拒绝旧的主节点。")),
-    param!(edition, newest: 3,
+    param!(edition, newest: 4,
         help: (
-            "In editions 1 and 2, a slow server can be dropped and added for ever, and a removed one can keep sending clients to a dead primary. In edition 1, the view service also recognises a new disk only while it is empty.",
-            "在第 1、2 版中，缓慢的服务器可能被无休止地移出又加入，被移出的服务器还可能一直让客户端去找已宕机的主节点。此外，在第 1 版中，视图服务只在新磁盘还空着时才认得出它。",
+            "In editions 1 to 3, a slow server can be dropped and added for ever. In editions 1 and 2, a removed one can keep sending clients to a dead primary. In edition 1, the view service also recognises a new disk only while it is empty.",
+            "在第 1 至 3 版中，缓慢的服务器可能被无休止地移出又加入。在第 1、2 版中，被移出的服务器还可能一直让客户端去找已宕机的主节点。此外，在第 1 版中，视图服务只在新磁盘还空着时才认得出它。",
         )),
     param!("client_timeout_ms", 10..=60_000 "ms", default: 500,
         label: ("Client timeout", "客户端超时"),

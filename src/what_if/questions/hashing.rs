@@ -12,10 +12,10 @@ use lesson_consistent_hashing::{HashingLesson as This, shares};
 
 /// The client begins to write every key.
 const FILL_AT: Micros = Micros::from_ms(100);
-/// The writes take under two seconds, so all keys are stored by then.
-const INCIDENT_AT: Micros = Micros::from_ms(2_500);
+/// The writes take under three seconds, so all keys are stored by then.
+const INCIDENT_AT: Micros = Micros::from_ms(3_500);
 /// A join is over by then, and so is a read that has to try every replica.
-const END_AT: Micros = Micros::from_ms(3_100);
+const END_AT: Micros = Micros::from_ms(4_100);
 
 #[rustfmt::skip]
 pub(super) static QUESTION: Question = Question {

@@ -502,11 +502,20 @@ pub const SUITE: &[Case] = &[
     Case {
         name: "writes are passed on to the owner, which crashes",
         lesson: "consistent-hashing",
-        params: &[("clients", 2)],
+        params: &[("clients", 2), ("edition", 4)],
         seed: 10,
         script: "100ms cut R2>S1\n100ms cut S1>S4\n100ms request C1 put k4 1\n400ms crash S1\n500ms request C2 put k4 2\n\
                  3s crash S2\n3100ms wipe S2\n6s end",
         digest: "ea721fa9b0761b96",
+    },
+    Case {
+        name: "versions are reserved, and their owner crashes",
+        lesson: "consistent-hashing",
+        params: &[("clients", 2)],
+        seed: 10,
+        script: "100ms cut R2>S1\n100ms cut S1>S4\n100ms request C1 put k4 1\n400ms crash S1\n500ms request C2 put k4 2\n\
+                 3s crash S2\n3100ms wipe S2\n6s end",
+        digest: "84b65a0d500c6316",
     },
     Case {
         name: "the replies of the backup are lost",

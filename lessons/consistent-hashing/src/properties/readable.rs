@@ -1,6 +1,5 @@
 //! Checks that acknowledged writes stay readable, by their versions and by the clients' requests.
 
-use super::repeats::Repeats;
 use super::writes::LiveWrites;
 use super::{Ch, is_time_zero, ring_now, written};
 use crate::protocol::{Key, Note, Version, node_label};
@@ -55,7 +54,6 @@ impl Readable {
 pub(super) struct Assumptions {
     epoch: u64,
     acknowledged: Acknowledged,
-    repeats: Repeats,
     has_message_arrived: bool,
 }
 
@@ -67,9 +65,6 @@ impl Assumptions {
         }
         if is_gone {
             return Some(Text::new("every disk with a copy of a key lost it.", "存有某个键的所有磁盘都丢失了它。"));
-        }
-        if let Some(why) = self.repeats.acts_twice(world, records) {
-            return Some(why);
         }
         self.has_message_arrived |= records.iter().any(|record| matches!(record.what, What::Delivered { .. }));
         let node = kit::data_loss(world, records)?.node;

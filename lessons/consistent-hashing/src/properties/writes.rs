@@ -89,15 +89,7 @@ pub(super) fn replaced_read(history: &[Record<Ch>]) -> Option<Text> {
         |record: &Record<Ch>| matches!(record.what, What::Invoked { node: by, op: it, .. } if (by, it) == (node, op));
     let (before, since) = history.split_at(history.iter().rposition(is_call)?);
     let mut writes = LiveWrites::default();
-    // A write that was only read may act again in a later ring, which the version names.
-    let epoch = item.map_or(0, |item| item.version.epoch);
-    let is_read_of_earlier_ring = |record: &Record<Ch>| match record.what {
-        What::Replied { reply: Some(Reply::Found(_, Some(found))), .. } => found.version.epoch < epoch,
-        _ => false,
-    };
-    for record in before.iter().filter(|record| !is_read_of_earlier_ring(record)) {
-        writes.follow(core::slice::from_ref(record));
-    }
+    writes.follow(before);
     for call in since.iter().filter(|record| matches!(record.what, What::Invoked { .. })) {
         writes.follow(core::slice::from_ref(call));
     }

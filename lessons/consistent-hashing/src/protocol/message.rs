@@ -1,6 +1,6 @@
 //! Messages, timers, requests and notes.
 
-use super::{Item, Key, Members, Receipt, Value, Version};
+use super::{Item, Key, Members, Receipt, Reservation, Value, Version};
 use engine::sim::NodeId;
 use serde::{Deserialize, Serialize};
 
@@ -121,11 +121,11 @@ pub enum Message {
     },
     /// Before edition 3: an old replica hands keys over, for the ring of this epoch.
     Transfer(u64, Vec<(Key, Option<Item>)>),
-    /// An old replica hands keys over with their receipts, for the ring of this epoch.
+    /// Before edition 5: an old replica hands keys over with their receipts, for the ring of this epoch.
     Handover(u64, Vec<(Key, Option<Item>)>, Vec<Receipt>),
-    /// A replica passes a key's item and receipts on to another, for a router's call.
+    /// A replica passes a key's item on to another, for a router's call. It has receipts only before edition 5.
     Replicate { call: u64, epoch: u64, key: Key, item: Item, receipts: Vec<Receipt> },
-    /// Acknowledges a `Replicate`: the sender holds exactly this version.
+    /// Acknowledges a `Replicate`: the sender holds this version, or since edition 5 a later one.
     Holds { call: u64, epoch: u64, version: Version },
     /// A node with a new disk asks the keeper for the ring, under a number that it has never used.
     Hello(u64),
@@ -133,6 +133,12 @@ pub enum Message {
     Welcome(u64, Members),
     /// A replica passes a router's `Write` on to the key's owner.
     Forward { router: NodeId, call: u64, epoch: u64, key: Key, value: Value, replicas: Vec<NodeId> },
+    /// A replica asks another to reserve a write's version, in the ring of this epoch.
+    Reserve(u64, Reservation),
+    /// Answers a `Reserve` with what the sender has reserved for that client and key.
+    Reserved(u64, Reservation),
+    /// An old replica hands keys over with their reservations, for the ring of this epoch.
+    Keys(u64, Vec<(Key, Option<Item>)>, Vec<Reservation>),
 }
 
 /// The names of timers.

@@ -18,8 +18,8 @@
 //! # How it works
 //! A client asks a router. The router sends the request to the key's owner, and on to the next
 //! replica when no answer comes (`router`). A read is answered by the replica it reaches; a write is
-//! numbered by the owner, stored by *every* replica, and acknowledged only then (`storage`). Each replica keeps a *receipt*
-//! for the write, so that a repeat is not numbered again (`receipts`). Any replica that has the receipt can finish the write.
+//! numbered by the owner. *Every* replica first *reserves* that version, and then stores the write, which is acknowledged only
+//! then (`writes`). Any replica that has the reservation can finish the write.
 //!
 //! The members have an *epoch*. Every request carries the router's epoch, and a node of another epoch
 //! refuses it and tells which ring it knows. A change of members goes in two steps (`keeper`):
@@ -39,16 +39,16 @@
 //! gave; a later write of the old epoch lacks its consent, so it is never acknowledged. Therefore every
 //! replica of the next ring has every acknowledged write, and so on by induction.
 //!
-//! *No repeat of an acknowledged write undoes a later one.* Within a ring, the owner numbers each write once, and above all
-//! earlier ones. A replica consents only to the very version that it holds. So when the write is acknowledged, every
-//! replica has its receipt, and so has every later owner. Until then, a new owner may have missed the write, and number it
-//! again. If it has been read meanwhile, it then acts twice.
+//! *No repeat of a write that was acknowledged or read undoes a later one.* Such a write was stored somewhere, so every
+//! replica had reserved its version, and so has every later one. A repeat therefore keeps that version. A write that begins
+//! afterwards is numbered by an owner that knows it, and gets a higher one.
 //!
 //! # What ties a reply to its request
 //! `Answer` names the client's number. `Done` and `Refused` name the *call*, which is made of the client and that
-//! number, so a router that loses its disk cannot mistake them. `Holds` names the call, the epoch and the version.
+//! number, so a router that loses its disk cannot mistake them. `Reserved` and `Holds` name the call, the epoch and
+//! the version.
 //!
-//! `Prepared` and `Handover` name the epoch of the next ring, which the keeper never uses twice. A node with a new disk
+//! `Prepared` and `Keys` name the epoch of the next ring, which the keeper never uses twice. A node with a new disk
 //! could still take old messages about a ring for news. So it first asks the keeper for the present ring, with a number
 //! that `Welcome` repeats, and ignores all else until then. `Prepared` does not name its disk, so a new replica counts as
 //! failed if it loses that disk just before the commit. `Pong` answers no particular ping. A late one can delay a
@@ -70,6 +70,7 @@
 mod client;
 mod keeper;
 mod message;
+mod old_writes;
 pub mod placement;
 mod ranges;
 mod receipts;
@@ -79,11 +80,13 @@ mod storage;
 #[cfg(test)]
 mod tests;
 mod view;
+mod writes;
 
 pub use message::{Message, Note, Op, Refusal, Reply, Request, Timer};
 pub use receipts::Receipt;
 pub use state::{Call, Client, Disk, Fetch, Item, Key, Node, Router, Storage, Value, Version, Waiting, Write};
 pub use view::{Members, Pending, View, node_label};
+pub use writes::Reservation;
 
 use engine::protocols::Edition;
 use engine::protocols::variants::{Variants, together};

@@ -1,4 +1,4 @@
-//! Receipts, by which a replica recognises a write that a client or a router has sent again.
+//! Before edition 5: receipts, by which a replica recognises a write that a client or a router has sent again.
 //!
 //! For each key and client, a replica keeps the highest number of that client's writes. A client numbers its requests in
 //! order, so a write whose number is no higher is a repeat, or has been given up. Receipts travel with their key's item.
@@ -28,7 +28,7 @@ impl ConsistentHashing {
     }
 
     /// The receipt for the call that writes a key.
-    pub(super) fn receipt_for(&self, key: Key, call: u64) -> Receipt {
+    pub(crate) fn receipt_for(&self, key: Key, call: u64) -> Receipt {
         let clients = u64::from(self.clients);
         let index = u16::try_from(call % clients).expect("it is below the number of clients");
         Receipt { key, client: NodeId(self.first_client() + index), number: call / clients }

@@ -1,6 +1,7 @@
 //! The state of the nodes.
 
-use super::{Op, Pending, View};
+use super::writes::Reserving;
+use super::{Op, Pending, Reservation, View};
 use core::fmt;
 use engine::sim::NodeId;
 use serde::{Deserialize, Serialize};
@@ -53,6 +54,8 @@ pub struct Disk {
     pub synced_epoch: u64,
     /// Storage: the item under each key of the catalogue, and after those the [receipts](super::Receipt).
     pub items: Vec<Option<Item>>,
+    /// Storage: for each key and client, the version of the latest write.
+    pub reservations: Vec<Reservation>,
     /// The keeper: the nodes that should be members as long as they respond.
     pub wanted: Vec<NodeId>,
     /// A client: how many requests it has numbered. Storage: the number of its unanswered `Hello`, or zero. Before
@@ -149,11 +152,15 @@ pub struct Write {
     pub number: u64,
     /// The router, and its number.
     pub call: (NodeId, u64),
+    /// The ring by which it is written.
+    pub epoch: u64,
     pub key: Key,
     /// The version that it got.
     pub version: Version,
-    /// The replicas that have not stored it yet.
+    /// The replicas that have not answered in this round.
     pub waiting: Vec<NodeId>,
+    /// `None` once all have reserved its version.
+    pub reserving: Option<Reserving>,
 }
 
 /// Keys on their way to a node that becomes their replica.

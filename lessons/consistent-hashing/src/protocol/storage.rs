@@ -1,4 +1,4 @@
-//! Storage nodes: reads, writes to every replica, and keys that change hands (compare Dynamo,
+//! Storage nodes: reads, and keys that change hands (compare Dynamo,
 //! sections 4.5 and 4.9).
 //!
 //! A ring assigns keys to replicas, and its *epoch* is its version. `disk.view` is the committed ring. The keeper, the
@@ -10,14 +10,15 @@
 //! A node is *in service* if it is a member of the committed ring, and has all its keys. A `call` is a router's
 //! request.
 
+use super::writes::Asked;
 use super::{
-    ConsistentHashing, Disk, Fetch, Item, Key, Members, Message, Note, Pending, Receipt, Refusal, Reply, Storage,
-    Timer, Value, Variant, Version, View, Write,
+    ConsistentHashing, Disk, Fetch, Item, Key, Members, Message, Note, Pending, Receipt, Refusal, Reply, Reservation,
+    Storage, Timer, Variant, View, Write,
 };
-use engine::sim::{Cx, NodeId, sort_few};
+use engine::sim::{Cx, NodeId};
 
-/// The largest number of writes that wait for other replicas; the oldest gives way.
-const WRITES_MAX: usize = 64;
+/// What an old replica hands over.
+type Handed<'a> = (&'a [(Key, Option<Item>)], &'a [Receipt], &'a [Reservation]);
 
 impl ConsistentHashing {
     /// An interrupted fetch starts again. A disk that is empty after the system's first start may replace a lost one.
@@ -68,23 +69,29 @@ impl ConsistentHashing {
         }
         match message {
             Message::Read { call, epoch, key } => self.on_read(disk, (from, *call), *epoch, *key, cx),
-            Message::Write { call, epoch, key, value, replicas } => {
-                let call = (from, *call);
-                self.on_write(storage, disk, call, (*epoch, *key, *value), replicas, cx);
+            &Message::Write { call, epoch, key, value, ref replicas } => {
+                self.on_write(storage, disk, Asked { router: from, call, epoch, key, value, replicas }, cx);
             }
-            Message::Forward { router, call, epoch, key, value, replicas } => {
-                self.on_write(storage, disk, (*router, *call), (*epoch, *key, *value), replicas, cx);
+            &Message::Forward { router, call, epoch, key, value, ref replicas } => {
+                self.on_write(storage, disk, Asked { router, call, epoch, key, value, replicas }, cx);
             }
+            Message::Reserve(epoch, asked) => self.on_reserve(disk, from, *epoch, *asked, cx),
+            Message::Reserved(epoch, theirs) => self.on_reserved(storage, disk, from, (*epoch, *theirs), cx),
             Message::Store { write, epoch, key, item } => {
                 self.on_store(disk, (from, *write, *epoch), (*key, *item), cx)
             }
-            Message::Replicate { call, epoch, key, item, receipts } => {
-                self.on_replicate(disk, (from, *call, *epoch), (*key, *item), receipts, cx);
+            Message::Replicate { call, epoch, key, item, receipts } if self.edition.is_before(5) => {
+                self.on_replicate_with_receipts(disk, (from, *call, *epoch), (*key, *item), receipts, cx);
+            }
+            Message::Replicate { call, epoch, key, item, .. } => {
+                self.on_replicate(disk, (from, *call, *epoch), (*key, *item), cx);
             }
             Message::Stored(write) => on_stored(storage, from, *write, cx),
             Message::Holds { call, epoch, version } => {
                 let is_current = *epoch == disk.view.epoch() || self.variants.has(Variant::StaleRouter);
-                if is_current && storage.writes.iter().any(|it| (it.number, it.version) == (*call, *version)) {
+                let is_of_ring = |write: &Write| write.epoch == *epoch || self.edition.is_before(5);
+                let mut stored = storage.writes.iter().filter(|it| it.reserving.is_none() && is_of_ring(it));
+                if is_current && stored.any(|it| (it.number, it.version) == (*call, *version)) {
                     on_stored(storage, from, *call, cx);
                 }
             }
@@ -98,10 +105,13 @@ impl ConsistentHashing {
                 self.on_fetch(storage, disk, from, (old, new), keys, cx);
             }
             Message::Transfer(epoch, items) => {
-                self.on_transfer(storage, disk, from, *epoch, (items, &[]), cx);
+                self.on_transfer(storage, disk, from, *epoch, (items, &[], &[]), cx);
             }
             Message::Handover(epoch, items, receipts) => {
-                self.on_transfer(storage, disk, from, *epoch, (items, receipts), cx);
+                self.on_transfer(storage, disk, from, *epoch, (items, receipts, &[]), cx);
+            }
+            Message::Keys(epoch, items, reservations) => {
+                self.on_transfer(storage, disk, from, *epoch, (items, &[], reservations), cx);
             }
             _ => {}
         }
@@ -109,7 +119,13 @@ impl ConsistentHashing {
 
     /// Checks whether a request that was routed by the ring of `epoch` may be carried out here. `write` is the key of a
     /// write. Such a write is refused while the key is fenced.
-    fn admit(&self, disk: &mut Disk, epoch: u64, write: Option<Key>, cx: &mut Cx<Self>) -> Result<(), Refusal> {
+    pub(super) fn admit(
+        &self,
+        disk: &mut Disk,
+        epoch: u64,
+        write: Option<Key>,
+        cx: &mut Cx<Self>,
+    ) -> Result<(), Refusal> {
         if self.variants.has(Variant::StaleRouter) {
             return Ok(());
         }
@@ -141,104 +157,6 @@ impl ConsistentHashing {
             }
             Err(refusal) => cx.send(router, Message::Refused(call, refusal)),
         }
-    }
-
-    /// Stores what another replica has passed on. A node that may not store it, or has a later version, does not
-    /// consent, so the write is not acknowledged.
-    fn on_replicate(
-        &self,
-        disk: &mut Disk,
-        (from, call, epoch): (NodeId, u64, u64),
-        (key, item): (Key, Item),
-        receipts: &[Receipt],
-        cx: &mut Cx<Self>,
-    ) {
-        if self.admit(disk, epoch, Some(key), cx).is_err() {
-            return;
-        }
-        disk.store(key, item);
-        if disk.item(key) == Some(item) {
-            for receipt in receipts {
-                self.keep_receipt(disk, *receipt);
-            }
-            cx.send(from, Message::Holds { call, epoch, version: item.version });
-        } else if let Some(own) = disk.item(key)
-            && own.version > item.version
-            && !self.edition.is_before(4)
-        {
-            // A new owner may have missed this version, and needs it to finish the write.
-            let receipts = self.receipts(disk, key).collect();
-            cx.send(from, Message::Replicate { call, epoch, key, item: own, receipts });
-        }
-    }
-
-    /// Before edition 3, a node consents even if it has a later version.
-    fn on_store(
-        &self,
-        disk: &mut Disk,
-        (from, write, epoch): (NodeId, u64, u64),
-        (key, item): (Key, Item),
-        cx: &mut Cx<Self>,
-    ) {
-        if self.admit(disk, epoch, Some(key), cx).is_ok() {
-            disk.store(key, item);
-            cx.send(from, Message::Stored(write));
-        }
-    }
-
-    /// The owner numbers a write, and passes it on to the other replicas. For a repeat, any replica passes on what it has.
-    fn on_write(
-        &self,
-        storage: &mut Storage,
-        disk: &mut Disk,
-        (router, call): (NodeId, u64),
-        (epoch, key, value): (u64, Key, Value),
-        replicas: &[NodeId],
-        cx: &mut Cx<Self>,
-    ) {
-        if let Err(refusal) = self.admit(disk, epoch, Some(key), cx) {
-            cx.send(router, Message::Refused(call, refusal));
-            return;
-        }
-        let receipt = self.receipt_for(key, call);
-        let item = match disk.item(key) {
-            Some(known) if self.has_receipt(disk, receipt) => known,
-            // Only the owner knows every write of this ring, so only it can tell that this one is new.
-            _ if replicas[0] != cx.me() && !self.edition.is_before(4) => {
-                let forward = Message::Forward { router, call, epoch, key, value, replicas: replicas.to_vec() };
-                return cx.send(replicas[0], forward);
-            }
-            known => {
-                let epoch = if self.edition.is_before(4) { 0 } else { disk.view.epoch() };
-                let counter = known.map_or(0, |item| item.version.counter) + 1;
-                Item { version: Version { epoch, counter, node: cx.me() }, value }
-            }
-        };
-        let version = item.version;
-        disk.store(key, item);
-        self.keep_receipt(disk, receipt);
-        let mut waiting: Vec<NodeId> = replicas.to_vec();
-        sort_few(&mut waiting);
-        waiting.dedup();
-        waiting.retain(|id| *id != cx.me());
-        if waiting.is_empty() {
-            cx.send(router, Message::Done(call, Reply::Written(key, version)));
-            return;
-        }
-        let (number, copy) = if self.edition.is_before(3) {
-            let write = disk.number();
-            (write, Message::Store { write, epoch, key, item })
-        } else {
-            (call, Message::Replicate { call, epoch, key, item, receipts: self.receipts(disk, key).collect() })
-        };
-        for id in &waiting {
-            cx.send(*id, copy.clone());
-        }
-        storage.writes.retain(|write| write.number != number);
-        if storage.writes.len() >= WRITES_MAX {
-            storage.writes.remove(0);
-        }
-        storage.writes.push(Write { number, call: (router, call), key, version, waiting });
     }
 
     /// Switches to the pending ring, if it has the committed `epoch` and this node is prepared for it.
@@ -387,8 +305,12 @@ impl ConsistentHashing {
             pending.view.handed_over.retain(|key| !keys.contains(key));
             pending.view.handed_over.extend(keys);
         }
-        let receipts = keys.iter().flat_map(|key| self.receipts(disk, *key)).collect();
-        cx.send(from, Message::Handover(new.epoch, items, receipts));
+        if self.edition.is_before(5) {
+            let receipts = keys.iter().flat_map(|key| self.receipts(disk, *key)).collect();
+            return cx.send(from, Message::Handover(new.epoch, items, receipts));
+        }
+        let reservations = disk.reservations.iter().copied().filter(|it| keys.contains(&it.key)).collect();
+        cx.send(from, Message::Keys(new.epoch, items, reservations));
     }
 
     fn on_transfer(
@@ -397,7 +319,7 @@ impl ConsistentHashing {
         disk: &mut Disk,
         from: NodeId,
         epoch: u64,
-        (items, receipts): (&[(Key, Option<Item>)], &[Receipt]),
+        (items, receipts, reservations): Handed<'_>,
         cx: &mut Cx<Self>,
     ) {
         let wanted = disk.pending.as_ref().is_some_and(|pending| pending.view.epoch() == epoch);
@@ -417,6 +339,9 @@ impl ConsistentHashing {
         for receipt in receipts.iter().filter(|receipt| taken.contains(&receipt.key)) {
             self.keep_receipt(disk, *receipt);
         }
+        // What this node reserved in a ring that had ended may be below writes that were confirmed before.
+        disk.reservations.retain(|it| !taken.contains(&it.key));
+        disk.reservations.extend(reservations.iter().filter(|it| taken.contains(&it.key)));
         if !taken.is_empty() {
             cx.note(Note::TookOver(from, taken));
         }
@@ -428,6 +353,7 @@ impl ConsistentHashing {
     /// Drops the keys for which this node is not a replica in the committed ring: the replicas have
     /// them.
     fn drop_strangers(&self, disk: &mut Disk, cx: &mut Cx<Self>) {
+        disk.reservations.retain(|it| disk.view.replicas(it.key).contains(&cx.me()));
         let mut dropped = Vec::new();
         for key in self.key_ids() {
             if !disk.view.replicas(key).contains(&cx.me()) && disk.remove(key) {

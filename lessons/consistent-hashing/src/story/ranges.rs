@@ -69,7 +69,8 @@ const CARDS: &[Card] = &[
         .only_if(|params| has_own_sizes(&This::protocol(params)))
         .act(split)
         .pins(|seen| {
-            let transfer = seen.carrying(|it| matches!(it, Message::Transfer(..) | Message::Handover(..)));
+            let transfer =
+                seen.carrying(|it| matches!(it, Message::Transfer(..) | Message::Handover(..) | Message::Keys(..)));
             vec![cells(seen, in_ranges(&MOVED)), transfer, seen.facts(&member_ids(seen), "keys")]
         }),
     Card::new("hot-again", |world, _| are_stored(world, &RISING_ON))

@@ -98,7 +98,10 @@ fn outer_transfers(seen: &Seen<'_, Ch>) -> Option<Subject> {
     const UPPER_LEFT: NodeId = NodeId(0);
     const UPPER_RIGHT: NodeId = NodeId(3);
     let outer = seen.messages(|it| {
-        matches!((it.from, it.payload), (UPPER_LEFT | UPPER_RIGHT, Message::Transfer(..) | Message::Handover(..)))
+        matches!(
+            (it.from, it.payload),
+            (UPPER_LEFT | UPPER_RIGHT, Message::Transfer(..) | Message::Handover(..) | Message::Keys(..))
+        )
     });
     outer.or_else(|| transfers(seen))
 }

@@ -8,8 +8,8 @@ use testkit::{failures, played};
 
 #[track_caller]
 fn assert_cured(settings: &[Setting], script: &str) {
-    let found = [2, 3, 4].map(|edition| failures::<This>(&[settings, &[("edition", edition)]].concat(), 1, script));
-    assert_eq!(found, [vec!["readable", "history"], vec![], vec![]]);
+    let found = [2, 3, 4, 5].map(|edition| failures::<This>(&[settings, &[("edition", edition)]].concat(), 1, script));
+    assert_eq!(found, [vec!["readable", "history"], vec![], vec![], vec![]]);
 }
 
 fn is_unclaimed(settings: &[Setting], script: &str, property: &str) -> bool {
@@ -78,7 +78,8 @@ fn a_write_that_reached_one_replica_is_not_repeated_after_a_later_write_there() 
         100ms request C1 put k1 1; 120ms pause R2; 120ms heal all; 200ms request C2 get k1; \
         250ms resume R2; 250ms cut R2>S1; 250ms request C2 put k1 2; 300ms request C2 get k1; \
         350ms heal all; 2s request C2 get k1; 3s end";
-    assert_eq!(reads(&[("nodes", 3), ("clients", 2)], script), [None, Some(1), Some(2), Some(2)]);
+    let reads = |edition| reads(&[("nodes", 3), ("clients", 2), ("edition", edition)], script);
+    assert_eq!([4, 5].map(reads), [[None, Some(1), Some(2), Some(2)], [None, None, Some(2), Some(2)]]);
 }
 
 #[test]

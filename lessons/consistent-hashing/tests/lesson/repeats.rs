@@ -1,6 +1,6 @@
 //! Writes that are read before they are confirmed, and disks that are lost at one moment.
 
-use engine::checks::Verdict;
+use engine::checks::{Verdict, linearizable};
 use kit::Setting;
 use kit::session::{Claims, Lesson, Params};
 use lesson_consistent_hashing::HashingLesson as This;
@@ -40,6 +40,16 @@ fn ending(settings: &[Setting], script: &str) -> Ending {
 fn assert_cured(nodes: i64, script: &str) {
     let endings = [3, 4].map(|edition| ending(&[("nodes", nodes), ("clients", 2), ("edition", edition)], script));
     assert_eq!(endings, [UNDONE, KEPT]);
+    assert_linearizable(&[("nodes", nodes), ("clients", 2)], script);
+}
+
+/// In the newest edition, a write that some replica lacks is read nowhere, so it may still act later.
+#[track_caller]
+fn assert_linearizable(settings: &[Setting], script: &str) {
+    let Ending { readable, does_judge_object, .. } = ending(settings, script);
+    assert_eq!((readable, does_judge_object), ("holding", false));
+    let judged = This::linearizable(&mut played::<This>(settings, 1, script).records.iter(), 10_000).unwrap();
+    assert!(matches!(judged.report.verdict, linearizable::Verdict::Linearizable(_)));
 }
 
 /// C1's write reaches only the owner S1, where C2 reads it. Then C1's router stalls.
@@ -62,14 +72,27 @@ fn a_late_copy_of_a_write_that_was_read_does_not_outrank_the_next() {
 }
 
 #[test]
-fn the_claim_ends_only_when_a_new_owner_repeats_a_write_that_was_read() {
-    let script = |act| {
-        let rest = "200ms crash C1; 200ms crash S1; 210ms request C2 put k4 2";
-        format!("{READ_AT_THE_OWNER}; {rest}; 4s {act} R2; 6s request C2 get k4; 9s end")
-    };
-    let excused = Ending { last_read: Some(1), readable: "unclaimed", does_judge_object: false };
-    assert_eq!(ending(&[("clients", 2)], &script("resume")), excused);
-    assert_eq!(ending(&[("clients", 2)], &script("crash")), KEPT);
+fn a_new_owner_does_not_repeat_a_write_that_was_read() {
+    let rest = "200ms crash C1; 200ms crash S1; 210ms request C2 put k4 2; 4s resume R2; 6s request C2 get k4; 9s end";
+    let script = format!("{READ_AT_THE_OWNER}; {rest}");
+    assert_eq!(ending(&[("clients", 2), ("edition", 4)], &script), UNDONE);
+    assert_linearizable(&[("clients", 2)], &script);
+}
+
+/// Every replica has reserved C1's write, but only the owner has stored it, where C2 reads it. Then the owner fails.
+#[test]
+fn a_repeat_keeps_its_version_whichever_replicas_survive() {
+    for lost in ["S1", "S1; 200ms crash S2", "S1; 200ms crash S4"] {
+        let script = format!(
+            "0s latency all fixed 5ms; 100ms request C1 put k4 1; 122ms cut S1>S2; 122ms cut S1>S4; \
+             130ms request C2 get k4; 200ms pause R2; 200ms pause C1; 200ms heal all; 200ms crash {lost}; \
+             4s request C2 put k4 2; 7s resume R2; 7s resume C1; 9s request C2 get k4; 11s end"
+        );
+        let run = played::<This>(&[("clients", 2)], 1, &script);
+        assert!(matches!(run.replies().next(), Some((_, Reply::Found(_, Some(item)))) if item.value == 1), "{lost}");
+        assert_eq!(run.replies().count(), 4, "{lost}: the repeat is confirmed too");
+        assert_eq!(ending(&[("clients", 2)], &script), KEPT, "{lost}");
+    }
 }
 
 #[test]
@@ -94,7 +117,8 @@ fn a_repeat_is_confirmed_although_a_replica_has_a_later_version() {
     let script = "100ms cut S1>S4; 100ms request C1 put k4 1; 200ms pause C1; 200ms crash R2; 200ms crash S1; \
         210ms restart R2; 3s cut S4>S2; 3s request C2 put k4 2; 3100ms crash C2; 3100ms crash R2; 3100ms crash S4; \
         3110ms restart R2; 6s resume C1; 6s request C1 get k4; 8s end";
-    assert_eq!(ending(&[("clients", 2)], script), KEPT);
+    assert_eq!(ending(&[("clients", 2), ("edition", 4)], script), KEPT);
+    assert_linearizable(&[("clients", 2)], script);
 }
 
 #[test]
@@ -107,7 +131,7 @@ fn the_claim_ends_if_a_disk_is_lost_at_time_zero_after_a_message() {
         delivered(&[13, 14, 15, 16, 17, 18, 19, 20]),
     );
     let excused = Ending { last_read: None, readable: "unclaimed", does_judge_object: false };
-    assert_eq!(ending(&[("nodes", 3)], &script), excused);
+    assert_eq!(ending(&[("nodes", 3), ("edition", 4)], &script), excused);
     let at_once = "0s crash S1; 0s wipe S1; 100ms request C1 put k4 2; 100ms request C1 get k4; 3s end";
     assert_eq!(ending(&[("nodes", 3)], at_once), KEPT);
 }

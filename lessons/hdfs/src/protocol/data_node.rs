@@ -106,6 +106,7 @@ impl Hdfs {
                 self.change(data, disk, block, absent, cx);
             }
             Order::Recover(block, stamp, members) => self.lead_recovery(data, disk, (block, stamp), members, cx),
+            Order::Check(_) => {}
         }
     }
 

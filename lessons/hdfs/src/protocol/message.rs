@@ -24,6 +24,8 @@ pub enum Order {
     Delete(u16),
     /// Lead the recovery of a block, with this stamp, among these nodes.
     Recover(u16, u32, Nodes),
+    /// Do nothing. The next heartbeat counts this order, and so shows that a holder of the block ran after it was given.
+    Check(u16),
 }
 
 /// A part of a block.

@@ -12,8 +12,8 @@
 //! member has at least the acknowledged length. Each recovery raises the generation stamp, so a replica that was left
 //! behind never counts. The name node counts a replica only if no order can still delete it: orders of an old
 //! registration are void, and open orders of the current one are known. It orders a deletion only while it counts
-//! another replica. So one replica always remains. That of a node which had crashed before the excess arose is not
-//! enough: a deletion waits for new heartbeats.
+//! another replica. So one replica always remains. That of a node which had crashed before the name node saw a
+//! reason to delete is not enough: the holder that is kept must have confirmed an order that was given since then.
 //!
 //! **What is left out.** There is no standby name node, and a pipeline gets no replacement for a failed node. Data is
 //! damaged only in transit, so no scanner checks the disks. The decommissioned nodes are fixed for a run. Messages are
@@ -37,6 +37,7 @@
 
 mod client;
 mod data_node;
+mod deletion;
 mod heartbeats;
 mod message;
 mod namespace;
@@ -71,7 +72,7 @@ pub enum Variant {
     None,
     /// Placement and the count of replicas ignore racks.
     RackBlind,
-    /// A report counts even if it is older than an order to delete.
+    /// A report counts even if it is older than an order to delete, and any heartbeat counts as new.
     TrustsOldReport,
     /// A replica counts, and is served, by its block number alone.
     NoStamp,
@@ -134,7 +135,8 @@ pub struct Hdfs {
     /// The deviations from the correct protocol.
     pub variants: Variants<Variant>,
     /// In edition 1, placement counts racks without a living node too, and ignores the rack of a copy's source.
-    /// Before edition 3, a deletion may leave only the replica of a silent node.
+    /// Before edition 3, a deletion may leave only the replica of a silent node. Before edition 4, an old heartbeat
+    /// counts as new, and a damaged replica is deleted without a wait.
     pub edition: Edition,
 }
 

@@ -90,7 +90,7 @@ impl Hdfs {
             }
             Call::Begin(Request::SetRep(_, wanted @ 0..=REPLICATION_MAX)) if is_readable(file) => {
                 if wanted < file.wanted {
-                    known.excess_since = None;
+                    known.forget_checks();
                 }
                 file.wanted = wanted;
                 Reply::Done

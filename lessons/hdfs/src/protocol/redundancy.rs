@@ -1,14 +1,12 @@
-//! The name node's periodic work: safe mode, copies and deletions.
+//! The name node's periodic work: safe mode and copies.
 //!
 //! `name` is the name node's memory. For each block it knows the `live` holders, whose replicas count, the `corrupt`
 //! ones, and the `pending` targets of ordered copies. Each is a bit set of nodes. `wanted` is a file's replication
 //! factor, or zero once it is deleted. `staying` leaves out the nodes that are being decommissioned.
 
 use super::{Block, Disk, HEARTBEAT_S, Hdfs, NameNode, Nodes, Note, Order, Timer, Variant};
-use engine::sim::{Cx, Micros, NodeId};
+use engine::sim::{Cx, NodeId};
 
-/// The silence after which no deletion relies on a node's replica.
-const OVERDUE_S: u64 = 4 * HEARTBEAT_S;
 /// The silence after which a node is stale.
 const STALE_S: u64 = 30;
 /// How long safe mode continues after enough blocks were reported.
@@ -32,16 +30,6 @@ const NO_SOURCE: u8 = 4;
 /// The number of blocks that must be reported before safe mode can end: 99.9 %, rounded down.
 pub(super) fn threshold(blocks: u32) -> u32 {
     blocks * 999 / 1_000
-}
-
-impl NameNode {
-    /// Orders a deletion. The replica stops counting at once.
-    fn invalidate(&mut self, block: u16, id: NodeId) {
-        let known = &mut self.blocks[usize::from(block)];
-        known.live.set(id, false);
-        known.corrupt.set(id, false);
-        self.entries[id.index()].delete(block);
-    }
 }
 
 impl Hdfs {
@@ -153,75 +141,5 @@ impl Hdfs {
             cx.note(Note::Copying(block, target));
         }
         known.pending.size() > 0
-    }
-
-    /// Discards a replica that arrived damaged, if another holder is usable (section 3). The next count replaces it.
-    pub(super) fn on_bad_block(&self, name: &mut NameNode, block: u16, holder: NodeId, cx: &mut Cx<Self>) {
-        let Some(&Block { live, .. }) = name.blocks.get(usize::from(block)) else {
-            return;
-        };
-        let usable = Nodes(live.0 & self.usable(name).0 & !self.overdue(name, live, cx.monotonic()).0);
-        let awaits_report = live.0 & !name.reported.0 != 0;
-        if !name.safe_mode && !awaits_report && usable.has(holder) && usable.size() > 1 {
-            name.invalidate(block, holder);
-            cx.note(Note::Bad(block, holder));
-        }
-    }
-
-    /// The holders whose heartbeats are overdue.
-    fn overdue(&self, name: &NameNode, holders: Nodes, now: Micros) -> Nodes {
-        if self.edition.is_before(3) {
-            return Nodes(0);
-        }
-        holders.only(&|id| now - name.entries[id.index()].heard > self.seconds(OVERDUE_S))
-    }
-
-    /// A holder may have crashed before the excess arose. So a deletion waits until each holder has been heard since
-    /// then, or is overdue. At least one must have been heard.
-    fn awaits_heartbeats(&self, name: &mut NameNode, block: u16, holders: Nodes, now: Micros) -> bool {
-        if self.edition.is_before(3) {
-            return false;
-        }
-        let since = *name.blocks[usize::from(block)].excess_since.get_or_insert(now);
-        let overdue = self.overdue(name, holders, now);
-        let awaited = holders.only(&|id| !overdue.has(id) && name.entries[id.index()].heard <= since);
-        awaited.size() > 0 || overdue == holders
-    }
-
-    /// Deletes outdated replicas, and one excess replica from a node that is not alone in its rack. As in Hadoop's code,
-    /// that is an overdue node if there is one, and otherwise the fullest.
-    fn trim(&self, name: &mut NameNode, block: u16, wanted: u16, cx: &mut Cx<Self>) {
-        let Block { live, corrupt, .. } = name.blocks[usize::from(block)];
-        // A holder that has registered again may have lost its replica, so nothing is deleted until it reports.
-        let awaits_report = live.0 & !name.reported.0 != 0 && !self.has(Variant::TrustsOldReport);
-        if awaits_report || live.size() == 0 && wanted > 0 {
-            return;
-        }
-        for id in corrupt {
-            name.invalidate(block, id);
-            cx.note(Note::Outdated(block, id));
-        }
-        let live = if wanted > 0 { self.staying(live) } else { live };
-        if live.size() <= wanted {
-            name.blocks[usize::from(block)].excess_since = None;
-            return;
-        }
-        if wanted > 0 && self.awaits_heartbeats(name, block, live, cx.monotonic()) {
-            return;
-        }
-        let mut spare = live.only(&|id| self.shares_rack(id, live));
-        if spare.size() == 0 || self.has(Variant::TrimsAnyRack) {
-            spare = live;
-        }
-        let overdue = self.overdue(name, spare, cx.monotonic());
-        if overdue.size() > 0 {
-            spare = overdue;
-        }
-        let blocks_on = |id| name.blocks.iter().filter(|known| known.live.has(id)).count();
-        let most = spare.fold(0, |most, id| blocks_on(id).max(most));
-        if let Some(id) = spare.only(&|id| blocks_on(id) == most).pick(cx.random()) {
-            name.invalidate(block, id);
-            cx.note(Note::Excess(block, id));
-        }
     }
 }

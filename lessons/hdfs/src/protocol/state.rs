@@ -143,8 +143,20 @@ pub struct Block {
     pub pending: Nodes,
     /// The start of the lease of an open file, or the time of the last order to copy.
     pub since: Micros,
-    /// When the name node noticed that there are more replicas than the present replication factor.
+    /// The holders that were reported to send damaged data.
+    pub suspect: Nodes,
+    /// When the name node noticed the present reason to delete a replica: an excess, or a suspect.
     pub excess_since: Option<Micros>,
+    /// The holders that have been given a check since then.
+    pub checked: Nodes,
+}
+
+impl Block {
+    /// The reason to delete has changed, so earlier checks prove nothing.
+    pub(super) fn forget_checks(&mut self) {
+        self.excess_since = None;
+        self.checked = Nodes(0);
+    }
 }
 
 /// The name node's knowledge of a data node.

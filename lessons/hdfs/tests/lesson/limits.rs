@@ -15,7 +15,7 @@ fn blames_a_disk(verdict: Verdict) -> bool {
 
 #[test]
 fn an_order_deletes_the_last_replica_if_the_other_is_wiped() {
-    let script = "400ms request C1 setrep a 1; 446ms crash D1; 446ms wipe D1; 700ms end";
+    let script = "400ms request C1 setrep a 1; 476ms crash D1; 476ms wipe D1; 700ms end";
     assert!(blames_a_disk(verdict(given!["replication" = 2, "files" = 1], 1, script, "never-delete-last")));
 }
 

@@ -106,7 +106,7 @@ pub struct MessageLog {
     pub min_in_sync: usize,
     pub timeout: Micros,
     pub variants: Variants<Variant>,
-    /// In edition 1, a fetch does not name its sender's disk.
+    /// In edition 1, a fetch does not name its sender's disk. Before edition 3, the shop ignores a late confirmation.
     pub edition: Edition,
 }
 

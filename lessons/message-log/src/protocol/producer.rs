@@ -53,6 +53,9 @@ impl MessageLog {
             }
             cx.disarm(Timer::Resend);
             self.produce(producer, cx);
+        } else if self.has_outbox() && !self.edition.is_before(3) {
+            // The app forgets an event at its timeout, but a late confirmation is as good as a timely one.
+            cx.send(self.database(), Message::Published { number });
         }
     }
 }

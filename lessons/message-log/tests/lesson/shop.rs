@@ -116,3 +116,16 @@ fn after_wipes_the_verdicts_agree_with_what_customers_were_told_and_sent() {
     }
     assert!(missed > 0 && repeated > 0 && harmless > 0, "{missed} missed, {repeated} repeated, {harmless} harmless");
 }
+
+#[test]
+fn a_confirmation_that_comes_after_the_timeout_empties_the_outbox() {
+    let script = "0s slow P 400ms; 0s latency B1>P fixed 1160ms; 500ms request P send; 3s request P send; 30s end";
+    let editions = [given!["story" = "outbox", "edition" = 2], given!["story" = "outbox", "edition" = 3]];
+    assert_eq!(editions.map(|it| testkit::played::<This>(it, 1, script).failed()), [vec!["mailed"], vec![]]);
+    testkit::suites::searches::assert_finds(
+        &lesson_message_log::ENTRY,
+        &kit::session::Search::Lasting,
+        editions[0],
+        "mailed",
+    );
+}

@@ -148,7 +148,7 @@ fn a_view_that_is_confirmed_before_the_copy_loses_a_write() {
         (1_500, put(C1, 1)),
         (2_000, Input::Cut(S1, S2)),
         (2_000, Input::node(S2, NodeFault::Restart)),
-        (2_500, crash(S1)),
+        (3_000, crash(S1)),
     ];
     assert_eq!(loses(Variant::ServesAtOnce, &[], &acts), [true, false]);
 }
@@ -172,7 +172,7 @@ fn a_new_primary_that_fences_late_loses_a_write() {
 /// The tail misses a write and returns. Retransmission soon closes the gap, so only an early crash loses the write.
 #[test]
 fn a_chain_that_skips_the_missing_records_loses_a_write() {
-    let outcomes = (2_050..2_300).step_by(25).map(|at_ms| {
+    let outcomes = (2_450..2_900).step_by(25).map(|at_ms| {
         let acts = [
             (500, put(C1, 1)),
             (600, crash(S2)),

@@ -9,9 +9,9 @@
 //!   `disk.sync` then mean the same as a server's.
 
 use super::message::{Message, Note, Timer, View, ViewNumber};
-use super::state::{Book, Disk, EVENTS_MAX, Event, Happened, Keeper};
+use super::state::{Book, Disk, EVENTS_MAX, Event, Happened, Keeper, Unsteady};
 use super::{Context, PrimaryBackup};
-use engine::sim::NodeId;
+use engine::sim::{Micros, NodeId};
 
 impl PrimaryBackup {
     /// After a restart the log node has heard from no server, which proves nothing: every member
@@ -113,11 +113,7 @@ impl PrimaryBackup {
             return self.on_emptied(keeper, book, from, cx);
         }
         cx.arm(Timer::Dead(from), self.dead_time());
-        if keeper.heard.contains(&from) {
-            keeper.unsteady.retain(|id| *id != from);
-        } else {
-            keeper.heard.push(from);
-        }
+        self.hear(keeper, from, Micros(cx.monotonic_us()));
         let is_first = book.view.first() == Some(from);
         if is_first && sync == book.view.number && !book.confirmed {
             book.confirmed = true;
@@ -129,13 +125,27 @@ impl PrimaryBackup {
         }
     }
 
+    /// A server that was silent is steady again once it has stayed alive for a whole dead time. Counting its pings would
+    /// not do, since a copy of one would pass for the next.
+    fn hear(&self, keeper: &mut Keeper, from: NodeId, now: Micros) {
+        if !keeper.heard.contains(&from) {
+            keeper.heard.push(from);
+            if let Some(server) = keeper.unsteady.iter_mut().find(|it| it.id == from) {
+                server.back_at = now;
+            }
+            return;
+        }
+        let is_steady = |server: &Unsteady| self.edition.is_before(4) || now - server.back_at > self.dead_time();
+        keeper.unsteady.retain(|server| server.id != from || !is_steady(server));
+    }
+
     /// A server has been silent for a full dead time. It may or may not have crashed.
     pub(super) fn on_dead(&self, keeper: &mut Keeper, book: &mut Book, id: NodeId, cx: &mut Context) {
         if silence(keeper, id) {
             cx.note(Note::Silent(id));
             record(book, Happened::Silent(id), cx);
-            if !self.edition.is_before(3) && !keeper.unsteady.contains(&id) {
-                keeper.unsteady.push(id);
+            if !self.edition.is_before(3) && !keeper.is_unsteady(id) {
+                keeper.unsteady.push(Unsteady { id, back_at: Micros(cx.monotonic_us()) });
             }
         }
         self.decide(keeper, book, cx);
@@ -172,7 +182,7 @@ impl PrimaryBackup {
         // A server is added only to a confirmed view that has lost nobody, and only one at a time.
         if members == book.view.members && book.confirmed && !is_full {
             // A server whose every ping comes too late would be added and dropped for ever, and block each view.
-            let mut idle = self.replica_ids().filter(|id| !members.contains(id) && !keeper.unsteady.contains(id));
+            let mut idle = self.replica_ids().filter(|id| !members.contains(id) && !keeper.is_unsteady(*id));
             members.extend(idle.find(lives));
         }
         (members != book.view.members).then_some(members)

@@ -43,7 +43,7 @@
 //!   tail answers reads at once (`leases`). Only that option depends on clocks.
 //! - A view that was not confirmed keeps its first member, even if it is silent (MIT lab 2). If it never comes back,
 //!   nobody serves: better stuck than wrong.
-//! - A server that has counted as dead joins a view again only after two pings within one dead time.
+//! - A server that has counted as dead joins a view again only after it has stayed alive for a whole dead time.
 //! - A member that comes back with an empty disk counts as dead (`disks`).
 //! - A view begins with a copy of the whole log, or with only the missing records, as in the paper (`suffix`).
 //! - The log node can be a *witness*: it then keeps the second copy while a view has only one server. It never serves.

@@ -144,6 +144,20 @@ pub struct Replica {
 pub struct Keeper {
     /// The servers heard from recently.
     pub heard: Vec<NodeId>,
-    /// The servers that have counted as dead, and have not pinged twice within a dead time since.
-    pub unsteady: Vec<NodeId>,
+    /// The servers that have counted as dead, and have not stayed alive for a whole dead time since.
+    pub unsteady: Vec<Unsteady>,
+}
+
+/// A server that has been silent.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Unsteady {
+    pub id: NodeId,
+    /// When its first ping since the silence arrived.
+    pub back_at: engine::sim::Micros,
+}
+
+impl Keeper {
+    pub(super) fn is_unsteady(&self, id: NodeId) -> bool {
+        self.unsteady.iter().any(|server| server.id == id)
+    }
 }

@@ -23,6 +23,7 @@ struct Service {
     node: ServedNode<Node>,
     disk: ServedDisk<Disk>,
     random: Random,
+    now_us: i64,
 }
 
 impl Service {
@@ -33,12 +34,12 @@ impl Service {
         let mut random = Random::stream(1, 1);
         let mut effects = Effects::new();
         let mut cx = Cx::new(LOG_NODE, 0, HONEST, &mut random, &mut effects);
-        Self { node: store.boot(&mut disk, &mut cx), store, disk, random }
+        Self { node: store.boot(&mut disk, &mut cx), store, disk, random, now_us: 0 }
     }
 
     fn run(&mut self, run: impl FnOnce(&Store, &mut ServedNode<Node>, &mut ServedDisk<Disk>, &mut Cx<Store>)) {
         let mut effects = Effects::new();
-        let mut cx = Cx::new(LOG_NODE, 0, HONEST, &mut self.random, &mut effects);
+        let mut cx = Cx::new(LOG_NODE, self.now_us, HONEST, &mut self.random, &mut effects);
         run(&self.store, &mut self.node, &mut self.disk, &mut cx);
     }
 
@@ -79,9 +80,11 @@ fn views_are_those_of_the_view_service() {
     service.dies(A);
     service.expect(3, &[B]);
     service.ping(B, 3);
-    // Unlike in the lab, a server that has counted as dead needs two pings.
+    // Unlike in the lab, a server that has counted as dead must stay alive for a dead time, however many pings come.
+    service.ping(A, 0);
     service.ping(A, 0);
     service.expect(3, &[B]);
+    service.now_us = service.store.server.dead_time().0.cast_signed() + 1;
     service.ping(A, 0);
     service.expect(4, &[B, A]);
 }

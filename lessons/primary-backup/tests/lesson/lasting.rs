@@ -1,8 +1,9 @@
 //! Faults that never end: the store serves, or says why it cannot.
 
 use engine::checks::Verdict;
+use kit::session::{EACH_REQUEST, Search};
 use kit::{Setting, given};
-use lesson_primary_backup::PrimaryBackupLesson as This;
+use lesson_primary_backup::{ENTRY, PrimaryBackupLesson as This};
 use testkit::played;
 
 /// How many of ten writes are answered while S2 is slow.
@@ -18,9 +19,27 @@ fn a_slow_server_blocks_no_write_from_the_third_edition_on() {
     // The server's pings begin to miss the dead time at about 400 ms.
     for slow_ms in [300, 390, 400, 410, 425, 500, 2_000] {
         for (mode, servers) in [(0, 2), (0, 3), (1, 3)] {
-            assert_eq!(answered(3, mode, servers, slow_ms), 10, "{slow_ms} ms, mode {mode}, {servers} servers");
+            let counts = [3, 4].map(|edition| answered(edition, mode, servers, slow_ms));
+            assert_eq!(counts, [10, 10], "{slow_ms} ms, mode {mode}, {servers} servers");
         }
     }
+}
+
+#[test]
+fn a_copy_of_a_ping_does_not_make_a_slow_server_steady() {
+    let script = "1s slow S2 500ms; 1s duplication S2>L 100%; 5s request C1 put x 1; 22s request C1 put x 2; \
+        40s request C1 put x 3; 60s end";
+    assert_eq!([3, 4].map(|edition| played::<This>(&[("edition", edition)], 1, script).replies().count()), [1, 3]);
+}
+
+/// It is rare, since a client must also miss every moment at which a view serves.
+#[test]
+fn the_search_with_lasting_faults_finds_that_by_itself() {
+    let broken = |edition| {
+        let params = ENTRY.first_params().with(ENTRY.params, "edition", edition).unwrap();
+        ENTRY.searches.run(&Search::Lasting, &params, 2_699).unwrap().violation.map(|it| it.property)
+    };
+    assert_eq!([3, 4].map(broken), [Some(EACH_REQUEST), None]);
 }
 
 #[test]
