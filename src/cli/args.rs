@@ -547,7 +547,8 @@ pub(super) struct LinArgs {
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     pub initial: Option<String>,
     /// Which field is which, as in `--field output=val`; may be repeated. The roles are client, op, key, value,
-    /// version, output, status, call, return and ignore. Write a nested field as `reply.val`.
+    /// version, output, status, call, return and ignore. Write a nested field as `reply.val`. `--field 2=delete` says
+    /// which operation a number stands for.
     #[arg(long, value_name = "ROLE=NAME")]
     pub field: Vec<String>,
     /// Give only the verdict, and not its proof.

@@ -263,7 +263,7 @@ const ARGUMENTS: &[(&str, &str, &str)] = &[
         "initial",
         "历史开始之前对象中的值，按 EDN 书写；不写则为空。计数器写一个数，信号量写许可的个数，银行写各账户的余额：{0 10, 1 20}。",
     ),
-    ("lin", "field", "指明哪个字段是什么，例如 `--field output=val`；可以写多次。角色有 client、op、key、value、version、output、status、call、return 和 ignore。嵌套的字段写成 `reply.val`。"),
+    ("lin", "field", "指明哪个字段是什么，例如 `--field output=val`；可以写多次。角色有 client、op、key、value、version、output、status、call、return 和 ignore。嵌套的字段写成 `reply.val`。`--field 2=delete` 说明某个编号代表哪种操作。"),
     ("lin", "svg", "输出 SVG 图：每个客户端一行，并标出生效顺序或相互矛盾的操作。"),
     ("lin", "no_why", "只给出结论，不说明原因。"),
     ("lin", "consistency", "要检查的一致性模型：linearizable（可线性化）、sequential（顺序一致性）或 causal（因果一致性）；不写则为 linearizable。后两种只接受读和写，并且把所有键放在一起判断。"),

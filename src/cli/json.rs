@@ -81,7 +81,7 @@
 //! null where nothing was handed in or the point is not known), `total` (null while a doubt concerns the student), `notes[]`. If programs were handed in, there is also `programs` of
 //! `language`, `from`, `to`, and their submissions have `property` and `link` (of the failure, or else of the program).
 //!
-//! `lin`: `file`, `model`, `verdict` (`linearizable`, `not-linearizable`, `gave-up`), `events`, `operations`, `pending`,
+//! `lin`: `file`, `model`, `verdict` (`linearizable`, `not-linearizable`, `gave-up`, `no-success`), `events`, `operations`, `pending`,
 //! `failed` (operations without effect) and `ignored` (entries such as faults), neither of which is checked,
 //! `configurations`, `limit`, `bound` (the option that ended the search, `interrupted`, or null), `seconds`,
 //! `witness[]` (or null) and `counterexample`: null, or `events`, `line`, `longest`, `stuck`, `order[]`, `core[]`,

@@ -43,20 +43,36 @@ impl Role {
     }
 }
 
-/// The fields that the user has named, each with its role.
+/// What the user has said of a history's fields.
 #[derive(Default, Debug)]
-pub(crate) struct Fields(Vec<(Role, String)>);
+pub(crate) struct Fields {
+    roles: Vec<(Role, String)>,
+    /// The name of the operation that has each of these numbers.
+    operations: Vec<(i64, String)>,
+}
 
 impl Fields {
-    pub(super) const NONE: &Self = &Self(Vec::new());
+    pub(super) const NONE: &Self = &Self { roles: Vec::new(), operations: Vec::new() };
 
-    /// Parses comma-separated `ROLE=NAME` pairs. `--field` separates too, since users paste it from error messages.
+    /// Parses comma-separated `ROLE=NAME` and `NUMBER=OPERATION` pairs. `--field` separates too, since users paste it from error messages.
     pub(crate) fn parse(written: &str) -> Result<Self, Text> {
         let mut fields = Self::default();
         let written = written.replace("--field", ",");
         let all = written.split([',', '，']).map(str::trim);
         for one in all.filter(|one| !one.is_empty()) {
             let (role, name) = one.split_once('=').unwrap_or_default();
+            if let Ok(number) = role.trim().parse()
+                && !name.is_empty()
+            {
+                if fields.operation(number).is_some() {
+                    return Err(text!(
+                        "the number {number} has two names; keep one",
+                        "编号 {number} 有两个名称；请只保留一个"
+                    ));
+                }
+                fields.operations.push((number, name.trim().to_owned()));
+                continue;
+            }
             let role = ROLES.iter().find(|it| is_same_name(it.0, role));
             let Some((word, role)) = role.filter(|_| !name.is_empty() && !name.contains('=')) else {
                 let roles = ROLES.map(|it| it.0).join(", ");
@@ -71,18 +87,22 @@ impl Fields {
                     "有两个字段被指定为 `{word}`；请只保留一个"
                 ));
             }
-            fields.0.push((*role, name.trim().to_owned()));
+            fields.roles.push((*role, name.trim().to_owned()));
         }
         Ok(fields)
     }
 
     pub(super) fn has(&self, role: Role) -> bool {
-        self.0.iter().any(|it| it.0 == role)
+        self.roles.iter().any(|it| it.0 == role)
+    }
+
+    pub(super) fn operation(&self, number: i64) -> Option<&str> {
+        self.operations.iter().find(|it| it.0 == number).map(|it| &*it.1)
     }
 
     /// The fields that are to be read.
     pub(super) fn named(&self) -> impl Iterator<Item = &(Role, String)> {
-        self.0.iter().filter(|it| it.0 != Role::Ignore)
+        self.roles.iter().filter(|it| it.0 != Role::Ignore)
     }
 
     fn ignores(&self, field: &Field) -> bool {
@@ -90,7 +110,7 @@ impl Fields {
     }
 
     pub(super) fn ignores_name(&self, name: &str) -> bool {
-        self.0.iter().any(|(role, ignored)| *role == Role::Ignore && is_same_name(ignored, name))
+        self.roles.iter().any(|(role, ignored)| *role == Role::Ignore && is_same_name(ignored, name))
     }
 }
 

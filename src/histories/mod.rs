@@ -19,6 +19,7 @@ mod left_out;
 mod log_line;
 mod model;
 mod names;
+mod numbering;
 mod operation;
 mod pair;
 mod read;
@@ -45,7 +46,7 @@ pub(crate) use model::Object;
 pub use report::{LISTED_MAX, Passage, Row, clipped, legible, verdict_name};
 pub(crate) use weaker::Weaker;
 
-use crate::checks::linearizable::{Limits, Report};
+use crate::checks::linearizable::{Limits, Report, Verdict};
 use crate::i18n::{Text, text};
 
 /// The reason why a history cannot be checked.
@@ -66,6 +67,7 @@ impl From<Wrong> for Refusal {
 }
 
 /// How to read a history.
+#[derive(Copy, Clone)]
 pub(crate) struct Reading<'a> {
     pub model: Object,
     /// The initial value, as EDN.
@@ -73,13 +75,20 @@ pub(crate) struct Reading<'a> {
     pub fields: &'a Fields,
     /// Whether to refuse a history without real-time order, which linearizability needs.
     pub needs_times: bool,
+    /// An unread field each of whose values is taken for an object of its own.
+    pub split_by: Option<&'a str>,
 }
 
 #[cfg(test)]
 impl Reading<'_> {
     /// With no options.
-    const PLAIN: Self =
-        Self { model: Object::Of(LinModel::Register), initial: None, fields: Fields::NONE, needs_times: true };
+    const PLAIN: Self = Self {
+        model: Object::Of(LinModel::Register),
+        initial: None,
+        fields: Fields::NONE,
+        needs_times: true,
+        split_by: None,
+    };
 }
 
 /// A history that fits its model. The *place* of an operation is its index in the order of the calls.
@@ -96,6 +105,9 @@ pub struct Recording {
     /// Whether the text had no times, or no invocations. Its operations then follow each other as its lines do.
     #[cfg(target_arch = "wasm32")]
     pub(crate) is_untimed: bool,
+    has_success: bool,
+    /// The unread fields that might tell objects apart, each with its first line.
+    possible_scopes: Vec<(String, u64)>,
     judge: Box<dyn judge::Judge>,
 }
 
@@ -109,7 +121,7 @@ impl Recording {
         warn: &mut dyn FnMut(Wrong),
     ) -> Result<Self, Refusal> {
         let (model, fields) = (Object::Of(model), Fields::NONE);
-        Self::read_as(text, &Reading { model, initial, fields, needs_times: true }, warn)
+        Self::read_as(text, &Reading { model, initial, fields, needs_times: true, split_by: None }, warn)
     }
 
     /// Like [`Self::read`], with all options.
@@ -131,21 +143,25 @@ impl Recording {
             check_decoded(&parsed)?;
         }
         let unread = parsed.fields.judge(&parsed.events, fields, initial.unwrap_or_default())?;
-        unread.into_iter().chain(parsed.overlap).for_each(&mut *warn);
+        unread.into_iter().chain(parsed.overlap.take()).for_each(&mut *warn);
         let mut calls = pair::calls(&parsed.events, &parsed.names, &mut parsed.left_out)?;
         parsed.left_out.warn(warn);
         // Each record was paired as a process of its own. Restore the real clients.
         for call in calls.iter_mut().filter(|_| !parsed.clients.is_empty()) {
             call.process = parsed.clients[call.process as usize];
         }
-        operation::split_keys(&mut calls)?;
+        operation::split_keys(&mut calls, &parsed.events)?;
+        if options.split_by.is_some() {
+            add_scopes(&mut calls, &mut parsed);
+        }
         let mut calls = several::without_drains(calls, model, warn)?;
         let initial = judge::initial(model, initial)?;
         let judge = judge::judge(model, &initial, &mut calls)?;
-        if !parsed.events.iter().any(|one| one.kind == event::Kind::Ok) {
+        let has_success = parsed.events.iter().any(|one| one.kind == event::Kind::Ok);
+        if !has_success {
             let why = text!(
-                "no operation succeeded, so the verdict says nothing about the system; check that the clients could reach it",
-                "没有任何操作成功，所以结论说明不了系统的好坏；请检查客户端能否连上它"
+                "no operation succeeded, so the history says nothing about the system; check that the clients could reach it",
+                "没有任何操作成功，所以这段历史说明不了系统的好坏；请检查客户端能否连上它"
             );
             let line = parsed.events.last().map_or(1, |last| last.line);
             warn(Wrong { line, why });
@@ -161,6 +177,8 @@ impl Recording {
             unnamed: parsed.unnamed,
             #[cfg(target_arch = "wasm32")]
             is_untimed: parsed.is_untimed,
+            has_success,
+            possible_scopes: parsed.fields.possible_scopes(),
             judge,
         })
     }
@@ -171,6 +189,26 @@ impl Recording {
             true => self.judge.check(limits),
             false => self.check_in_order(limits),
         }
+    }
+
+    /// Whether any operation succeeded. Without one, every history is linearizable, and that shows nothing.
+    pub fn has_success(&self) -> bool {
+        self.has_success
+    }
+
+    /// For a history that is not linearizable: refuses it if the operations with each value of some unread field are.
+    pub(crate) fn check_scopes(&self, text: &str, options: &Reading<'_>, limits: &Limits<'_>) -> Result<(), Wrong> {
+        let limits = Limits { effort: 0, on_failure: &|| (), ..*limits };
+        let holds_apart = |(name, _): &&(String, u64)| {
+            let apart = Self::read_as(text, &Reading { split_by: Some(name), ..*options }, &mut |_| ());
+            apart.is_ok_and(|it| matches!(it.check(&limits).verdict, Verdict::Linearizable(_)))
+        };
+        let Some((name, line)) = self.possible_scopes.iter().find(holds_apart) else { return Ok(()) };
+        let why = text!(
+            "`{name}` is not read, and decides the verdict: the history is not linearizable, but the operations with each value of `{name}` are. If those are separate objects, check each in a file of its own, or make `{name}` part of the key; otherwise write `--field ignore={name}`",
+            "`{name}` 没有读取，却决定着结论：整段历史不可线性化，但 `{name}` 取值相同的各组操作都可线性化。如果它们是不同的对象，请分成几个文件检查，或把 `{name}` 并入键；否则请写 `--field ignore={name}`"
+        );
+        Err(Wrong { line: *line, why })
     }
 
     /// The number of client events.
@@ -202,6 +240,18 @@ impl Recording {
     /// The number of operations with an unknown outcome.
     pub fn pending(&self) -> usize {
         self.calls.iter().filter(|call| call.end.is_none()).count()
+    }
+}
+
+/// Makes the value of [`Reading::split_by`] part of each call's key.
+fn add_scopes(calls: &mut [pair::Call], parsed: &mut read::Parsed) {
+    let mut next_scope = |event: &event::Event| {
+        parsed.scopes.get_mut(&event.process).filter(|_| event.kind == event::Kind::Invoke)?.pop_front()
+    };
+    let mut scopes = Vec::from_iter(parsed.events.iter().map(&mut next_scope));
+    for call in calls {
+        let parts = [call.key.take(), scopes[call.called.nth as usize].take()];
+        call.key = Some(datum::Datum::List(parts.map(|it| it.unwrap_or(datum::Datum::Nil)).into()));
     }
 }
 

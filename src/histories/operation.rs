@@ -5,7 +5,7 @@
 
 use super::datum::Datum;
 use super::edn::Wrong;
-use super::event::{is_query, is_transaction};
+use super::event::{Event, Kind, is_query, is_transaction};
 use super::pair::Call;
 use super::vocabulary::is_blank;
 use crate::checks::linearizable::{
@@ -267,18 +267,19 @@ fn append_input(call: &Call) -> Result<register::Input, Wrong> {
 
 /// Splits `[key value]` arguments, if they certainly hold keys: every argument is a pair, even that of an operation
 /// that takes no value, as in `read [:x nil]`.
-pub(super) fn split_keys(calls: &mut [Call]) -> Result<(), Wrong> {
+pub(super) fn split_keys(calls: &mut [Call], events: &[Event]) -> Result<(), Wrong> {
     let is_keyed = |call: &Call| match &call.argument {
         _ if call.key.is_some() || is_transaction(&call.argument) => false,
         // `[key [from to]]` or `[key from to]`.
         Datum::List(all) if call.f == "cas" => matches!(all[..], [_, Datum::List(_)] | [_, _, _]),
         argument => is_pair(argument),
     };
-    let has_only_key = |call: &Call| {
-        let is_nil = matches!(&call.argument, Datum::List(pair) if pair.last() == Some(&Datum::Nil));
-        is_nil && (is_query(&call.f) || call.f == "acquire")
+    // An operation that failed is no call, but shows the form too.
+    let has_only_key = |event: &Event| {
+        let is_nil = matches!(&event.value, Datum::List(pair) if matches!(pair[..], [_, Datum::Nil]));
+        event.kind == Kind::Invoke && is_nil && (is_query(&event.f) || event.f == "acquire")
     };
-    match calls.iter().all(is_keyed) && calls.iter().any(has_only_key) {
+    match calls.iter().all(is_keyed) && events.iter().any(has_only_key) {
         true => calls.iter_mut().try_for_each(split_key),
         false => Ok(()),
     }

@@ -15,6 +15,7 @@ use super::fields::Entry;
 use super::left_out::{Doubt, LeftOut};
 use super::log_line;
 use super::names::{Names, is_named};
+use super::numbering::Numbering;
 use super::record::{self, Record};
 use super::time::{Form, Time};
 use super::touch::{self, Ties};
@@ -22,7 +23,7 @@ use super::unread::Unread;
 use crate::i18n::{Text, text};
 use serde_json::value::RawValue;
 use serde_json::{Deserializer, Value};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// A parsed history.
 #[derive(Default, PartialEq, Debug)]
@@ -51,6 +52,9 @@ pub(super) struct Parsed {
     pub is_untimed: bool,
     /// The fields that were not read.
     pub fields: Unread,
+    numbering: Numbering,
+    /// With [`Reading::split_by`]: that field's value in each request of each process, in order.
+    pub scopes: BTreeMap<u64, VecDeque<Datum>>,
     /// The records, until all are read.
     records: Vec<Record>,
 }
@@ -162,6 +166,7 @@ impl Parsed {
         if records.is_empty() {
             return Ok(());
         }
+        self.numbering.check()?;
         let line_of = |record: &Record| record.events.first().map(|(_, call)| call.line);
         // An open record has no time of return. The history is refused if that time may be in an unread field: in any
         // such field if all records are open, or in one that first appears in an open record.
@@ -197,6 +202,9 @@ impl Parsed {
                 return Err(record::lacks_times(line));
             }
         }
+        let scope = options
+            .split_by
+            .map(|path| entry.rest.iter().find(|it| it.path == path).map_or(Datum::Nil, |it| it.value.clone()));
         let is_record = !self.records.is_empty() || self.is_untimed || (has_no_events && record::is_record(&entry));
         if is_record {
             let context = record::Context {
@@ -205,14 +213,23 @@ impl Parsed {
                 names: &mut self.names,
                 time_form: &mut self.time_form,
                 unread: &mut self.fields,
+                numbering: &mut self.numbering,
             };
             let record = record::parse_entry(entry, options.model, context)?;
+            self.add_scope(self.records.len() as u64, scope);
             self.records.push(record);
         } else {
             let found = event::parse_entry(entry, options.model, &mut self.names, &mut self.fields)?;
+            self.add_scope(found.event.process, scope.filter(|_| found.event.kind == Kind::Invoke));
             self.add(found);
         }
         Ok(())
+    }
+
+    fn add_scope(&mut self, process: u64, scope: Option<Datum>) {
+        if let Some(scope) = scope {
+            self.scopes.entry(process).or_default().push_back(scope);
+        }
     }
 
     fn add(&mut self, found: ParsedEntry) {

@@ -17,6 +17,7 @@ use super::event::{self, Event, Kind};
 use super::fields::{Entry, Field, Role, Within, is_same_name, value_of};
 use super::model::{LinModel, Object};
 use super::names::Names;
+use super::numbering::{Numbering, USUAL};
 use super::time::{Form, Time};
 use super::unread::{Understood, Unread};
 use super::versioned;
@@ -52,6 +53,7 @@ pub(super) struct Context<'a> {
     /// The form of all times so far.
     pub time_form: &'a mut Option<Form>,
     pub unread: &'a mut Unread,
+    pub numbering: &'a mut Numbering,
 }
 
 /// Whether the first entry of a history is a whole operation, and not an event.
@@ -93,7 +95,7 @@ pub(super) fn lacks_times(line: u64) -> Wrong {
 
 /// Reads a record. Its events get its index as their process, because such histories need not tell clients apart.
 pub(super) fn parse_entry(mut entry: Entry<'_>, object: Object, context: Context<'_>) -> Result<Record, Wrong> {
-    let Context { nth, is_untimed, names, time_form, unread } = context;
+    let Context { nth, is_untimed, names, time_form, unread, numbering } = context;
     let line = entry.line;
     let client = match value_of(entry.first(Role::Client, TOP, CLIENT)) {
         Some(written) => Some(names.number(line, &written)?),
@@ -102,9 +104,14 @@ pub(super) fn parse_entry(mut entry: Entry<'_>, object: Object, context: Context
     let (called, returned) = if is_untimed { sequential_times(&entry, nth)? } else { times(&mut entry, time_form)? };
     open_input(&mut entry);
     let key = value_of(entry.only(Role::Key, REQUEST, &["key"])?);
-    let f = name(&mut entry, key.is_some())?;
+    let (f, usual_number) = name(&mut entry, key.is_some())?;
+    let input = entry.peek(Role::Value, &[Within::Input], &["value"]).map(|it| it.value.clone());
     let is_query = event::is_query(&f);
     let Values { argument, answer, may_be_status } = values(&mut entry, &f, object)?;
+    if let Some(number) = usual_number {
+        let given = argument.as_ref().map(|it| &it.value).or(input.as_ref());
+        numbering.note(line, number, given, answer.as_ref().map(|it| &it.value));
+    }
     let reply = (object == Object::VersionedKv).then(|| versioned::reply(&mut entry, REPLY));
     let status = outcome(&mut entry, answer.as_ref())?;
     // Without times, only its missing answer shows that a read never returned.
@@ -167,8 +174,8 @@ fn event_values(
     Ok(versioned::merge_version(is_query, plain_values, version, reply))
 }
 
-/// The name of the operation.
-fn name(entry: &mut Entry<'_>, has_key: bool) -> Result<String, Wrong> {
+/// The name of the operation, and its number if the usual numbering gave that name.
+fn name(entry: &mut Entry<'_>, has_key: bool) -> Result<(String, Option<usize>), Wrong> {
     let mut named = value_of(entry.only(Role::Op, REQUEST, &["f", "op"])?);
     if named.is_none() && !entry.fields.has(Role::Op) {
         // Without `op`, a `type` such as "PUT" is the operation, and not its outcome.
@@ -177,15 +184,16 @@ fn name(entry: &mut Entry<'_>, has_key: bool) -> Result<String, Wrong> {
             named = value_of(entry.first(Role::Op, REQUEST, &["type"]));
         }
     }
-    let f = match &named {
+    let (f, usual_number) = match &named {
+        Some(Datum::Number(code)) if let Some(f) = entry.fields.operation(*code) => (Some(f), None),
         // Key-value histories for Porcupine number their operations.
-        Some(Datum::Number(code @ 0..3)) if has_key => Some(["get", "put", "append"][*code as usize]),
-        named => named.as_ref().and_then(Datum::name),
+        Some(Datum::Number(code @ 0..3)) if has_key => (Some(USUAL[*code as usize]), Some(*code as usize)),
+        named => (named.as_ref().and_then(Datum::name), None),
     };
-    f.map(event::canonical_name).ok_or_else(|| {
+    f.map(|f| (event::canonical_name(f), usual_number)).ok_or_else(|| {
         let why = text!(
-            "the record names no operation; write `op` as a name, such as \"read\", or beside a `key` as 0 (get), 1 (put) or 2 (append). `--field op=NAME` reads another field",
-            "记录没有说明是什么操作；请把 `op` 写成名称，例如 \"read\"，或在有 `key` 时写成 0（get）、1（put）或 2（append）。用 `--field op=字段名` 可以改读别的字段"
+            "the record names no operation; write `op` as a name, such as \"read\", or beside a `key` as 0 (get), 1 (put) or 2 (append). `--field 3=delete` names another number, and `--field op=NAME` reads another field",
+            "记录没有说明是什么操作；请把 `op` 写成名称，例如 \"read\"，或在有 `key` 时写成 0（get）、1（put）或 2（append）。用 `--field 3=delete` 可以说明别的编号，用 `--field op=字段名` 可以改读别的字段"
         );
         let line = entry.line;
         Wrong { line, why }

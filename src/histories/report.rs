@@ -278,6 +278,9 @@ impl Recording {
 }
 
 fn words(call: &Call, lang: Lang) -> String {
+    if call.f == "drain" {
+        return say!(lang, "drain, which lacks {}", "drain，缺少 {}", call.argument);
+    }
     let mut words = call.f.clone();
     if call.argument != Datum::Nil {
         words = format!("{words} {}", call.argument);

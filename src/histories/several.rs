@@ -14,7 +14,7 @@ use super::operation::{
 use super::pair::Call;
 use crate::checks::linearizable::{Bag, Bank, Set, Value, bag, bank, set};
 use crate::i18n::{Text, text};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Translates calls on a set.
 pub(super) fn set_history(calls: &mut [Call]) -> Result<History<Set>, Wrong> {
@@ -69,7 +69,9 @@ pub(super) fn bag_history(calls: &mut [Call]) -> Result<History<Bag>, Wrong> {
     let is_keyed_by_value = !calls.iter().any(finds_nothing);
     let (operations, mut keys) = history::<Bag>(calls, |call| {
         check_known(call, "unordered-queue", &["enqueue", "dequeue", "drain"])?;
-        check_single_object(call)?;
+        if call.f != "drain" {
+            check_single_object(call)?;
+        }
         match (&*call.f, &call.end) {
             ("enqueue", end) => {
                 check_acknowledgement(call)?;
@@ -89,10 +91,13 @@ pub(super) fn bag_history(calls: &mut [Call]) -> Result<History<Bag>, Wrong> {
         }
     })?;
     if is_keyed_by_value {
-        for (key, operation) in keys.iter_mut().zip(&operations) {
-            let (bag::Input::Enqueue(value) | bag::Input::Dequeue(Some(value))) = &operation.input else {
-                continue;
+        for ((key, operation), call) in keys.iter_mut().zip(&operations).zip(&*calls) {
+            let value = match &operation.input {
+                bag::Input::Enqueue(value) | bag::Input::Dequeue(Some(value)) => Some(value.clone()),
+                // A drain that is left finds no copy of the value that it lacks: see `losses`.
+                bag::Input::Dequeue(None) => content(&call.argument).filter(|_| call.f == "drain"),
             };
+            let Some(value) = value else { continue };
             let value_key = Datum::Text(format!("{value:?}"));
             *key = Some(Datum::List(vec![key.take().unwrap_or(Datum::Nil), value_key]));
         }
@@ -109,13 +114,7 @@ pub(super) fn without_drains(calls: Vec<Call>, model: Object, warn: &mut dyn FnM
     }
     // An empty answer ties all values of an unordered queue together, which unknown outcomes make too costly to check.
     let is_emptiness_checked = !is_unordered || calls.iter().all(|call| call.end.is_some());
-    if !is_emptiness_checked && let Some(drain) = calls.iter().find(|call| call.f == "drain" && call.end.is_some()) {
-        let why = text!(
-            "some outcomes are unknown, so only the values that a `drain` returned are checked, and not that it left the queue empty; a lost value goes unnoticed",
-            "有些操作的结果未知，所以只检查 `drain` 取走的值，不检查队列是否已被取空；丢失的值不会被发现"
-        );
-        warn(wrong(drain, why));
-    }
+    let mut losses = if is_emptiness_checked { Vec::new() } else { losses(&calls, warn) };
     let mut all = Vec::new();
     for call in calls {
         if call.f != "drain" {
@@ -129,6 +128,7 @@ pub(super) fn without_drains(calls: Vec<Call>, model: Object, warn: &mut dyn FnM
             );
             return Err(wrong(&call, why));
         };
+        all.extend(losses.extract_if(.., |loss| loss.called == call.called));
         let empty: &[Datum] = if is_emptiness_checked { &[Datum::Nil] } else { &[] };
         all.extend(items.iter().chain(empty).map(|item| Call {
             f: "dequeue".to_owned(),
@@ -139,6 +139,44 @@ pub(super) fn without_drains(calls: Vec<Call>, model: Object, warn: &mut dyn FnM
         }));
     }
     Ok(all)
+}
+
+/// Counts what each drain lacks: the values that were confirmed before it began, and that nobody had taken by its end. An
+/// unknown dequeue may have taken one each. If there are more, the result has that drain with one of them as its argument.
+fn losses(calls: &[Call], warn: &mut dyn FnMut(Wrong)) -> Vec<Call> {
+    let mut losses = Vec::new();
+    for drain in calls.iter().filter(|call| call.f == "drain") {
+        let Some((end, _)) = drain.end else { continue };
+        let (mut left, mut unknown) = (BTreeMap::<&Datum, i64>::new(), 0);
+        for call in calls.iter().take_while(|call| call.called < end).filter(|call| call.key == drain.key) {
+            match (&*call.f, &call.end) {
+                ("enqueue", Some((confirmed, _))) if *confirmed < drain.called => {
+                    *left.entry(&call.argument).or_default() += 1
+                }
+                ("dequeue", Some((_, taken))) => *left.entry(taken).or_default() -= 1,
+                ("dequeue", None) => unknown += 1,
+                ("drain", Some((_, Datum::List(taken) | Datum::Set(taken)))) => {
+                    taken.iter().for_each(|value| *left.entry(value).or_default() -= 1);
+                }
+                _ => {}
+            }
+        }
+        left.retain(|_, count| *count > 0);
+        let (Some(value), lacking) = (left.keys().next(), left.values().sum::<i64>()) else { continue };
+        if unknown > 0 {
+            let why = text!(
+                "confirmed values that this `drain` lacks: {lacking}, such as {value}; dequeues with an unknown outcome, which may have taken one each: {unknown}",
+                "这次 `drain` 缺少 {lacking} 个已确认的值，例如 {value}；有 {unknown} 次出队结果未知，每次最多可能取走一个"
+            );
+            warn(wrong(drain, why));
+        }
+        if lacking > unknown {
+            losses.push(Call { argument: (*value).clone(), end: Some((end, Datum::Nil)), ..drain.clone() });
+            // One is enough for the verdict, and each count reads the whole history.
+            break;
+        }
+    }
+    losses
 }
 
 /// Translates calls on a bank with these initial balances.

@@ -72,6 +72,8 @@ struct Tally {
     /// The line on which the field first occurs, and its value there.
     line: u64,
     first: Datum,
+    /// Whether requests have other values of it too.
+    varies: bool,
     /// If the field may be a key: the first line where its value differs from `first`.
     other_key: Option<u64>,
     /// The first line that has this field but no `ARGUMENT` or `ANSWER`, which the field may therefore hold.
@@ -222,6 +224,12 @@ impl Unread {
         self.refusal.clone().or_else(field_may_have_role).or_else(rival_is_likelier).or_else(answer_may_be_status)
     }
 
+    /// The unread fields that might tell objects apart, each with its first line.
+    pub fn possible_scopes(&self) -> Vec<(String, u64)> {
+        let all = self.tallies.iter().filter(|(_, it)| it.varies && it.hint != Hint::Circumstance);
+        all.take(NAMED_MAX).map(|(name, it)| (name.clone(), it.line)).collect()
+    }
+
     fn names(&self) -> String {
         let shown = self.tallies.keys().take(NAMED_MAX);
         let mut names: Vec<_> = shown.map(|name| format!("`{name}`")).collect();
@@ -250,6 +258,7 @@ impl Tally {
             hint: hint(field.name()),
             line,
             first: field.value.clone(),
+            varies: false,
             other_key: None,
             stands_in_at: [None; 2],
             occurs_beside: [false; 2],
@@ -259,6 +268,7 @@ impl Tally {
 
     /// Records one occurrence of the field, as evidence that it holds the key, the argument or the answer.
     fn count(&mut self, line: u64, field: &Field, role: Option<Role>, understood: &Understood<'_>) {
+        self.varies |= understood.is_request && field.value != self.first;
         let may_be_key = self.hint == Hint::Scope || (self.hint == Hint::Key && !understood.has_key);
         if may_be_key && understood.is_request && field.value != self.first {
             self.other_key.get_or_insert(line);

@@ -15,7 +15,7 @@ use clap::ValueEnum;
 use clap::builder::PossibleValue;
 use report::Checked;
 use serde_json::Value;
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::path::Path;
 use std::time::Instant;
 
@@ -71,26 +71,48 @@ pub(super) fn lin(args: &LinArgs, output: &mut Output) -> Result<Outcome, Failur
 }
 
 fn check_file(path: &Path, args: &LinArgs, fields: &Fields, output: &mut Output) -> Result<Finding, Failure> {
-    let history = read(path, args, fields)?;
+    let text = load(path)?;
+    let options = Reading {
+        model: args.model,
+        initial: args.initial.as_deref(),
+        fields,
+        needs_times: matches!(args.consistency, Consistency::Linearizable),
+        split_by: None,
+    };
+    let history = read(path, &text, &options)?;
+    if !history.has_success() {
+        let checked = Checked { file: path, args, history: &history, explored: 0, seconds: 0.0 };
+        return Ok(Finding { outcome: Outcome::Undecided, json: checked.report_no_success(output)? });
+    }
+    let check_scopes = || within_limits(args, &|| (), |limits| history.check_scopes(&text, &options, limits));
     match args.consistency {
-        Consistency::Linearizable => linearizable(args, (&history, path), output),
+        Consistency::Linearizable => linearizable(args, (&history, path), &check_scopes, output),
         Consistency::Sequential => weaker::lin(Weaker::Sequential, args, (&history, path), output),
         Consistency::Causal => weaker::lin(Weaker::Causal, args, (&history, path), output),
     }
 }
 
-fn linearizable(args: &LinArgs, (history, file): (&Recording, &Path), output: &mut Output) -> Result<Finding, Failure> {
+fn linearizable(
+    args: &LinArgs,
+    (history, file): (&Recording, &Path),
+    check_scopes: &dyn Fn() -> Result<(), Wrong>,
+    output: &mut Output,
+) -> Result<Finding, Failure> {
     let began = Instant::now();
     // A negative verdict is printed from within the check, before the slower search for its explanation.
     let shared_output = RefCell::new(&mut *output);
     let printed = RefCell::new(Ok(()));
+    let scopes = OnceCell::new();
     let on_failure = || {
-        if !args.json && !args.svg {
+        if scopes.get_or_init(check_scopes).is_ok() && !args.json && !args.svg {
             *printed.borrow_mut() = report::print_failure(file, args, &mut shared_output.borrow_mut());
         }
     };
     let report = within_limits(args, &on_failure, |limits| history.check(limits));
     printed.into_inner()?;
+    if let Some(Err(wrong)) = scopes.into_inner() {
+        return Err(Failure::Input(at_line(file, wrong)));
+    }
     let checked = Checked { file, args, history, explored: report.explored, seconds: began.elapsed().as_secs_f64() };
     let mut json = None;
     if args.json {
@@ -138,15 +160,9 @@ fn at_line(file: &Path, Wrong { line, why }: Wrong) -> String {
 }
 
 /// Reads the history and prints its warnings.
-fn read(file: &Path, args: &LinArgs, fields: &Fields) -> Result<Recording, Failure> {
+fn read(file: &Path, text: &str, options: &Reading<'_>) -> Result<Recording, Failure> {
     let at = |wrong| at_line(file, wrong);
-    let options = Reading {
-        model: args.model,
-        initial: args.initial.as_deref(),
-        fields,
-        needs_times: matches!(args.consistency, Consistency::Linearizable),
-    };
-    let read = Recording::read_as(&load(file)?, &options, &mut |warning| warn(&at(warning)));
+    let read = Recording::read_as(text, options, &mut |warning| warn(&at(warning)));
     read.map_err(|refusal| {
         Failure::Input(match refusal {
             Refusal::History(wrong) => at(wrong),

@@ -6,7 +6,7 @@ use super::super::output::{Colour, Output, padded};
 use super::Consistency;
 use crate::checks::linearizable::{Bound, Verdict};
 use crate::cli::words::{lang, say};
-use crate::histories::{LISTED_MAX, Passage, Recording};
+use crate::histories::{LISTED_MAX, Marks, Passage, Recording};
 use serde_json::{Value, json};
 use std::io;
 use std::path::Path;
@@ -53,6 +53,22 @@ impl Checked<'_> {
         output.line(&headline(&gave_up(bound, self.args), self.file, self.args))?;
         self.print_proof(&[], output)?;
         output.line(&self.undecided(bound))
+    }
+
+    /// Reports a history in which nothing succeeded. With `--json`, it returns the result instead.
+    pub fn report_no_success(&self, output: &mut Output) -> io::Result<Option<Value>> {
+        if self.args.json {
+            let mut value = self.json_without_proof(Ok(true));
+            value["verdict"] = "no-success".into();
+            return Ok(Some(value));
+        }
+        if self.args.svg {
+            output.line(&self.history.svg(Marks::Verdict(&Verdict::Linearizable(Vec::new())), lang()))?;
+        } else {
+            output.line(&headline(&say!("no verdict", "没有结论"), self.file, self.args))?;
+            output.line(&self.history.size(self.seconds, lang()))?;
+        }
+        Ok(None)
     }
 
     /// Prints the summary, and the proof unless the options decline it.

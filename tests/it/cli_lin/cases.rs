@@ -1,7 +1,7 @@
 //! `netsplit lin` on the files in `cases/` and similar input: encodings, keys, timestamps and comments.
 //!
 //! The exit status is 0 if the history is linearizable, 1 if it is not, 2 if it is refused, and 3 if the search gave
-//! up.
+//! up or nothing succeeded.
 
 use super::{check, json, lin, refused, sequence};
 use crate::common::cli::{assert_refused, program, run_with_stdin, text};
@@ -21,7 +21,7 @@ fn each_case_gets_its_result() {
     assert_eq!(case("bank.json", &BANK), (Some(0), String::new()));
     for (name, model, status, words) in [
         ("gbk.log", "kv", 0, ""),
-        ("nothing-answered.edn", "counter", 0, "no operation succeeded"),
+        ("nothing-answered.edn", "counter", 3, "no operation succeeded"),
         ("keyed-set.edn", "set", 0, ""),
         ("elle-without-f.edn", "kv", 2, "Jepsen's Elle"),
         ("time-behind-index.edn", "register", 0, ""),

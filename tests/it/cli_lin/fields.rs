@@ -111,7 +111,11 @@ fn other_fields_are_named_and_change_no_verdict() {
         assert_eq!(status_and_stderr("kv", &records(&[PUT, &format!("{GET} {get}")]), "").0, 0, "{get}");
     }
     for open in [":node \"n1\"", ":return 2 :status :info :took 1"] {
-        assert_eq!(status_and_stderr("kv", &format!("{{{PUT} :call 1 {open}}}"), "").0, 0, "{open}");
+        assert_eq!(
+            status_and_stderr("kv", &format!("{{{PUT} :call 1 {open}}}"), "").0,
+            3,
+            "read, without a success: {open}"
+        );
     }
     let written = records(&[":op :write :value \"ok\"", ":op :read :result \"ok\""]);
     assert_eq!(status_and_stderr("register", &written, ""), (0, String::new()));

@@ -116,8 +116,8 @@ fn an_end_that_nobody_asked_for_and_lines_out_of_order_are_said_and_no_more() {
     assert_eq!(output.status.code(), Some(0));
     let words = "standard input, line 2: its index or time is smaller";
     assert!(text(&output.stderr).contains(words), "{}", text(&output.stderr));
-    // A history of faults alone: nothing that clients saw contradicts it.
-    check("register", "INFO  jepsen.util - :nemesis :info :start nil", true);
+    let faults_alone = lin(&["--model", "register", "-"], "INFO  jepsen.util - :nemesis :info :start nil");
+    assert_eq!(faults_alone.status.code(), Some(3));
 }
 
 #[test]

@@ -92,7 +92,7 @@ fn what_may_be_an_operation_is_warned_of() {
     ] {
         warned("register", &format!("{WRITE}{lines}"), 0, &format!("line 3: {warning}"));
     }
-    warned("register", "[0 :invoke :read nil 0 :ok :read 2]", 0, "what follows the value is not read");
+    warned("register", "[0 :invoke :read nil 0 :ok :read 2]", 3, "what follows the value is not read");
     warned("register", &forms(":nemesis", 2)[4], 0, "line 2: process `nemesis` stands for");
     check("register", &format!("{WRITE}INFO read the settings\n :type :ok,\n:by-f {{:read {{:ok-count 1}}}}"), true);
 }
@@ -116,6 +116,6 @@ fn a_drain_leaves_the_queue_empty() {
         check(model, &history("[1]"), false);
         check(model, &history("[]"), false);
     }
-    let unknown = history("[1]") + "1 :invoke :dequeue nil";
-    warned("unordered-queue", &unknown, 0, "line 5: some outcomes are unknown");
+    let unknown = format!("1 :invoke :dequeue nil\n{}", history("[1]"));
+    warned("unordered-queue", &unknown, 0, "confirmed values that this `drain` lacks: 1, such as 2");
 }

@@ -20,6 +20,7 @@ mod shown;
 mod timeouts;
 mod touching;
 mod untimed;
+mod verdicts;
 
 use crate::common::cli::{assert_refused, program, run_with_stdin, text};
 use serde_json::Value;
@@ -165,10 +166,10 @@ fn fail_did_not_happen_and_info_may_have() {
     check("register", &history(":info", "1"), true);
     // An unanswered call counts as `info`, and a failed compare-and-set has no effect.
     check("register", "0 :invoke :write 1\n1 :invoke :read nil\n1 :ok :read 1", true);
-    check("cas-register", "0 :invoke :cas [1 2]\n0 :fail :cas [1 2]", true);
+    check("cas-register", "0 :invoke :cas [1 2]\n0 :fail :cas [1 2]\n0 :invoke :read nil\n0 :ok :read nil", true);
     check("cas-register", "0 :invoke :cas [1 2]\n0 :ok :cas [1 2]", false);
     check("cas-register", "0 :invoke :cas [1 2]\n0 :ok :cas false", true);
-    check("queue", "0 :invoke :dequeue nil\n0 :fail :dequeue nil", true);
+    check("queue", "0 :invoke :dequeue nil\n0 :fail :dequeue nil\n0 :invoke :enqueue 1\n0 :ok :enqueue 1", true);
     check("queue", "0 :invoke :dequeue nil\n0 :ok :dequeue nil", true);
 }
 
@@ -382,7 +383,7 @@ fn a_damaged_history_gets_no_verdict() {
         "line 5: the process `99999999999999999999` is not a number from 0 to 9223372036854775807",
     );
     let event = "{:process 0, :type :invoke, :f :write, :value 1}";
-    check("register", &format!("\u{feff}[{event}]"), true);
+    check("register", &format!("\u{feff}[{event} {}]", event.replace(":invoke", ":ok")), true);
     refused("register", &format!("[{event}\n"), "line 2: the list that begins at line 1 does not end");
     refused("register", &format!("[{event})"), "line 1: the list that begins at line 1 is closed by `)`; write `]`");
 }

@@ -9,7 +9,7 @@ use crate::i18n::{Lang, Text, fill};
 use crate::strings::HistoryStrings;
 use js_sys::Date;
 use serde::{Deserialize, Serialize};
-use std::cell::Cell;
+use std::cell::{Cell, OnceCell};
 
 /// The most memory for a search, in millions of bytes.
 const MB_MAX: u64 = 200;
@@ -54,6 +54,14 @@ pub type Paragraph = (String, Vec<[String; 3]>);
 /// Reads a history as the form gives it: a blank initial value is none. `options` is the name of the model, and on a
 /// second line which field is which.
 pub fn read(text: &str, options: &str, initial: &str, warn: &mut dyn FnMut(Wrong)) -> Result<Recording, Problem> {
+    with_reading(options, initial, |how| Recording::read_as(text, how, warn))
+}
+
+fn with_reading<T>(
+    options: &str,
+    initial: &str,
+    read: impl FnOnce(&Reading<'_>) -> Result<T, Refusal>,
+) -> Result<T, Problem> {
     let (_, fields) = options.split_once('\n').unwrap_or_default();
     let model = named_model(options);
     let how = Reading {
@@ -61,8 +69,9 @@ pub fn read(text: &str, options: &str, initial: &str, warn: &mut dyn FnMut(Wrong
         initial: Some(initial).filter(|it| !it.trim().is_empty()),
         fields: &Fields::parse(fields).map_err(Problem::Fields)?,
         needs_times: !model.has_weaker_levels(),
+        split_by: None,
     };
-    Recording::read_as(text, &how, warn).map_err(Problem::History)
+    read(&how).map_err(Problem::History)
 }
 
 /// The model that the options name.
@@ -93,25 +102,30 @@ pub fn check(text: &str, options: &str, initial: &str, post: Post) {
         }
         false
     };
-    let mut findings = match history {
-        Ok(history) => {
-            let limits = Limits {
-                bytes: MB_MAX * 1_000_000,
-                is_late: &is_late,
-                on_failure: &|| send(News::Fails),
-                ..Limits::of(LIMIT_DEFAULT)
-            };
-            let report = (!history.is_untimed).then(|| history.check(&limits));
-            let seconds = (Date::now() - began_ms) / 1_000.0;
-            let levels = Levels::of(&history, report.as_ref().map(|it| &it.verdict), &limits);
-            let found = |lang| report.as_ref().map_or_else(|| untimed(lang), |it| finding(&history, it, seconds, lang));
-            Lang::ALL.map(|lang| levels.added_to(found(lang), lang))
+    let limits = Limits { bytes: MB_MAX * 1_000_000, is_late: &is_late, ..Limits::of(LIMIT_DEFAULT) };
+    let findings = history.and_then(|history| {
+        if !history.has_success() {
+            let undecided = |lang| Some(HistoryStrings::of(lang).undecided.to_owned());
+            return Ok(Lang::ALL.map(|lang| Finding { verdict: undecided(lang), ..Finding::default() }));
         }
-        Err(refusal) => {
-            problems.push(refusal);
-            Default::default()
-        }
-    };
+        let scopes = OnceCell::new();
+        let on_failure = || {
+            let check = || with_reading(options, initial, |how| Ok(history.check_scopes(text, how, &limits)?));
+            if scopes.get_or_init(check).is_ok() {
+                send(News::Fails);
+            }
+        };
+        let report = (!history.is_untimed).then(|| history.check(&Limits { on_failure: &on_failure, ..limits }));
+        scopes.into_inner().transpose()?;
+        let seconds = (Date::now() - began_ms) / 1_000.0;
+        let levels = Levels::of(&history, report.as_ref().map(|it| &it.verdict), &limits);
+        let found = |lang| report.as_ref().map_or_else(|| untimed(lang), |it| finding(&history, it, seconds, lang));
+        Ok(Lang::ALL.map(|lang| levels.added_to(found(lang), lang)))
+    });
+    let mut findings = findings.unwrap_or_else(|refusal| {
+        problems.push(refusal);
+        Default::default()
+    });
     for (finding, lang) in findings.iter_mut().zip(Lang::ALL) {
         finding.problems = problems.iter().map(|it| problem(it, lang)).collect();
     }
