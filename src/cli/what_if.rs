@@ -196,7 +196,7 @@ fn report(results: &Results, output: &mut Output) -> Result<(), Failure> {
     output.line(question.listed.title.get(lang()))?;
     output.line(&table.filled(&question.sentence, lang()))?;
     if let Some(sentence) = results.sentence(lang()) {
-        output.line(&say!("\n{} {}", "\n{}{}", sentence.lead, sentence.rest))?;
+        output.line(&format!("\n{}", sentence.whole(lang())))?;
     }
     print_table(results, output)?;
     let reasons = table.places().filter_map(|place| results.cell(place).unmeasured.as_ref());
@@ -286,7 +286,9 @@ fn results_json(results: &Results) -> Value {
     let (verdict, safest) = match results.safest().expect("every cell has been run") {
         Safest::Unranked => ("unranked", Vec::new()),
         Safest::Unknown => ("unknown", Vec::new()),
-        Safest::NoRow => ("none", Vec::new()),
+        Safest::NoRow(_) => ("none", Vec::new()),
+        Safest::TradeOff(edges) if edges.iter().all(|edge| edge.is_clear) => ("trade-off", Vec::new()),
+        Safest::TradeOff(_) | Safest::Close(_) => ("close", Vec::new()),
         Safest::Rows(rows) => ("safest", rows),
     };
     let row_json = |(row, settings): (usize, &Values)| {
@@ -295,7 +297,7 @@ fn results_json(results: &Results) -> Value {
             "row": settings.row_text(),
             "settings": values_json(settings),
             "label": table.name(row, lang()).phrase,
-            "safest": safest.iter().any(|(safest, _)| *safest == row),
+            "safest": safest.contains(&row),
             "cells": cells.collect::<Value>(),
         })
     };
@@ -305,7 +307,7 @@ fn results_json(results: &Results) -> Value {
         "params": values_json(&table.numbers),
         "seed": table.seed,
         "verdict": verdict,
-        "words": results.sentence(lang()).map(|sentence| say!("{} {}", "{}{}", sentence.lead, sentence.rest)),
+        "words": results.sentence(lang()).map(|sentence| sentence.whole(lang())),
         "assumptions": table.question.assumptions.iter().map(|text| text.get(lang())).collect::<Value>(),
         "note": results.caveat(lang()),
         "page": table.hash(None),

@@ -78,16 +78,22 @@ impl Results {
         let large = if shows == Shows::SaveAndReload { save_and_reload(&pooled, lang) } else { percent(served, lang) };
         let shares = each.iter().map(|figures| figures.share(Fate::Served));
         let small = warning(&pooled, &each, lang)
-            .or_else(|| self.stays_overloaded(place, &each).then(|| say!(lang, "stays overloaded", "持续过载")))
+            .or_else(|| self.stays_overloaded(place).then(|| say!(lang, "stays overloaded", "持续过载")))
             .or_else(|| range(shares, shows, SHARE_SPREAD_MAX, lang))
             .or_else(|| times(&pooled, &each, shows, lang));
         Some(Face { tone, large, small })
     }
 
     /// A timeout below the time of a call also fails to the end, even at a service that is nearly idle.
-    fn stays_overloaded(&self, place: Place, each: &[Figures]) -> bool {
-        2 * each.iter().filter(|figures| figures.ends_overloaded()).count() > each.len()
-            && matches!(self.table().plan(place, 0).clients, Clients::Automatic { can_overload: true, .. })
+    pub(super) fn overloaded_trials(&self, place: Place) -> usize {
+        let count = self.cell(place).trials.iter().filter(|trial| Figures::of([*trial]).ends_overloaded()).count();
+        let can_overload =
+            || matches!(self.table().plan(place, 0).clients, Clients::Automatic { can_overload: true, .. });
+        if count > 0 && can_overload() { count } else { 0 }
+    }
+
+    pub(super) fn stays_overloaded(&self, place: Place) -> bool {
+        2 * self.overloaded_trials(place) > self.cell(place).trials.len()
     }
 
     /// All figures of one trial, beside those of its cell.

@@ -5,6 +5,7 @@
 //! [`Results`] collects the trials, and words the cells and the safest row, for the page and the command line alike.
 
 mod address;
+mod compare;
 mod csv;
 mod face;
 mod figures;
@@ -15,12 +16,14 @@ mod question;
 mod questions;
 mod results;
 mod safest;
+mod sentence;
 mod table;
 mod trial;
 mod typed;
 mod units;
 
 pub use address::{Complaint, Reading};
+pub use compare::{Edge, Measure};
 pub use face::{Detail, Face, Tone};
 pub use figures::Figures;
 pub use judge::{Fate, Request};
@@ -28,7 +31,8 @@ pub use plan::{Clients, Due, Kind, Plan, Script};
 pub use question::{Case, Count, Incident, Piece, Question, RowName, Shows, Theory, Values, pieces};
 pub use questions::{QUESTIONS, question};
 pub use results::{Cell, Results};
-pub use safest::{Safest, Sentence};
+pub use safest::Safest;
+pub use sentence::Sentence;
 pub use table::{Place, ROWS_MAX, Table};
 pub use trial::{Counted, Ratio, Trial, Unmeasured};
 pub use units::{amount, percent, set_time, time};

@@ -28,6 +28,8 @@ pub struct Question {
     pub name: fn(&Values, Lang) -> RowName,
     /// Why a row's settings do not go together, or not with the numbers.
     pub objection: fn(&Values, &Values) -> Option<Text>,
+    /// Whether a row can answer with old data by design, whatever its runs show.
+    pub may_read_old: fn(&Values) -> bool,
     /// The columns.
     pub incidents: &'static [Incident],
     /// How many runs a cell has.
@@ -53,6 +55,13 @@ pub struct Incident {
     pub title: Text,
     /// What its cells show.
     pub shows: Shows,
+}
+
+impl Incident {
+    /// Whether at most one server, or one site, fails.
+    pub(super) fn is_single_failure(&self) -> bool {
+        !matches!(self.id, "two" | "second" | "failure")
+    }
 }
 
 /// The figure by which the cells of a column differ, where they serve equally many requests.

@@ -1,183 +1,139 @@
-//! Names the row that serves most in its worst incident.
+//! Decides whether the runs give reason to name a row. Often they do not.
 
+use super::compare::Edge;
 use super::figures::Figures;
 use super::judge::Fate;
 use super::plan::Kind;
-use super::question::Shows;
 use super::results::Results;
 use super::table::Place;
-use super::trial::Unmeasured;
-use super::units::percent;
-use crate::i18n::{Lang, say};
 
-/// A row that serves this much less than the best is not its equal, however the single trials went.
-const EQUAL_WITHIN: f64 = 0.05;
-/// A row that serves less of its reloads, or of its other requests, in some incident is called safe by nobody.
-const SAFE_SHARE_MIN: f64 = 0.5;
-/// If more rows than this are safest, the sentence names the others, where that is shorter.
-const NAMED_MAX: usize = 2;
+/// A row survives an incident if it serves this share of its reloads, and of its other requests.
+const SURVIVING_SHARE: f64 = 0.5;
 
 /// The verdict on a whole table.
 #[derive(Clone, PartialEq, Debug)]
 pub enum Safest {
     /// The question names no safest row, or there is only one.
     Unranked,
-    /// A cell was not measured, so its row might be the safest.
+    /// Every row is left out, and some only because it was not measured.
     Unknown,
-    /// Every row loses a confirmed write, or serves under half in some incident.
-    NoRow,
-    /// The best row, then those that the trials cannot tell from it. Each has its share served in its worst incident.
-    Rows(Vec<(usize, f64)>),
+    /// Every row is left out, or the best one fails in this cell.
+    NoRow(Option<Place>),
+    /// Each of two rows does better than the other somewhere. It is too close to call unless both edges are clear.
+    TradeOff([Edge; 2]),
+    /// None of these rows is clearly better than the others.
+    Close(Vec<usize>),
+    /// These rows tie, and beat all their rivals.
+    Rows(Vec<usize>),
 }
 
-/// The sentence above a table.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Sentence {
-    /// The verdict.
-    pub lead: String,
-    /// What it rests on.
-    pub rest: String,
+/// Why a row is neither named nor a rival.
+#[derive(Copy, Clone, PartialEq, Eq, Debug)]
+pub(super) enum LeftOut {
+    LosesWrite,
+    ReadsOld,
+    Overloaded,
+    Unmeasured,
 }
 
-/// How a row fares in its worst incident.
-struct Worst {
-    row: usize,
-    share: f64,
-    by_trial: Vec<f64>,
-}
-
-/// Reloads are judged apart, since a row whose reloads are all old still serves half of its requests.
-fn is_unsafe(figures: &Figures) -> bool {
-    let kinds = [true, false].map(|is_reload| figures.only(|request| (request.kind == Kind::Reload) == is_reload));
-    figures.count(Fate::Lost) > 0
-        || kinds.iter().any(|kind| !kind.requests.is_empty() && kind.share(Fate::Served) < SAFE_SHARE_MIN)
+/// The rows that compete, and the incidents that count.
+pub(super) struct Contest {
+    pub rows: Vec<usize>,
+    pub left_out: Vec<LeftOut>,
+    pub incidents: Vec<usize>,
+    pub set_aside: Vec<usize>,
 }
 
 impl Results {
-    /// `None` if the row is not safe in some incident.
-    fn worst_of(&self, row: usize) -> Option<Worst> {
-        let question = self.table().question;
-        let mut worst = Worst { row, share: 1.0, by_trial: vec![1.0; question.trials.into()] };
-        for incident in 0..question.incidents.len() {
-            let trials = &self.cell(Place { row, incident }).trials;
-            let pooled = Figures::of(trials);
-            if is_unsafe(&pooled) {
-                return None;
-            }
-            worst.share = worst.share.min(pooled.share(Fate::Served));
-            for (least, trial) in worst.by_trial.iter_mut().zip(trials) {
-                *least = least.min(Figures::of([trial]).share(Fate::Served));
-            }
+    fn left_out(&self, row: usize) -> Option<LeftOut> {
+        let table = self.table();
+        let any = |test: &dyn Fn(Place) -> bool| table.places().any(|place| place.row == row && test(place));
+        let is_unmeasured = any(&|place| self.cell(place).unmeasured.is_some());
+        if !is_unmeasured && (table.question.may_read_old)(&table.rows[row]) {
+            Some(LeftOut::ReadsOld)
+        } else if any(&|place| Figures::of(&self.cell(place).trials).count(Fate::Lost) > 0) {
+            Some(LeftOut::LosesWrite)
+        } else if any(&|place| self.stays_overloaded(place)) {
+            Some(LeftOut::Overloaded)
+        } else {
+            is_unmeasured.then_some(LeftOut::Unmeasured)
         }
-        Some(worst)
     }
 
-    fn first_unmeasured(&self) -> Option<&Unmeasured> {
-        self.table().places().find_map(|place| self.cell(place).unmeasured.as_ref())
+    /// Reloads are judged apart, since a row whose reloads all fail still serves half of its requests.
+    pub(super) fn survives(&self, place: Place) -> bool {
+        let figures = Figures::of(&self.cell(place).trials);
+        let kinds = [true, false].map(|is_reload| figures.only(|request| (request.kind == Kind::Reload) == is_reload));
+        kinds.iter().all(|kind| kind.requests.is_empty() || kind.share(Fate::Served) >= SURVIVING_SHARE)
+    }
+
+    pub(super) fn contest(&self) -> Contest {
+        let table = self.table();
+        let reasons = Vec::from_iter((0..table.rows.len()).map(|row| self.left_out(row)));
+        let rows = Vec::from_iter((0..table.rows.len()).filter(|row| reasons[*row].is_none()));
+        // It takes arithmetic to say that a row could not survive. Runs show only that it did not.
+        let is_hopeless =
+            |place| !self.survives(place) && table.theory(place).is_some_and(|theory| theory.value <= SURVIVING_SHARE);
+        let (set_aside, incidents) = (0..table.question.incidents.len())
+            .partition(|&incident| !rows.is_empty() && rows.iter().all(|&row| is_hopeless(Place { row, incident })));
+        Contest { rows, left_out: kit::distinct(reasons.into_iter().flatten()), incidents, set_aside }
     }
 
     /// The verdict; `None` until the last trial has been run.
     pub fn safest(&self) -> Option<Safest> {
         let table = self.table();
-        if !table.question.is_ranked || table.rows.len() == 1 {
+        if !table.question.is_ranked || table.rows.iter().all(|row| *row == table.rows[0]) {
             return Some(Safest::Unranked);
         }
-        if !table.places().all(|place| self.is_final(place)) {
-            return None;
+        table.places().all(|place| self.is_final(place)).then(|| self.decide(&self.contest()))
+    }
+
+    fn decide(&self, contest: &Contest) -> Safest {
+        let Contest { rows, left_out, incidents, set_aside } = contest;
+        if rows.is_empty() {
+            return if left_out.contains(&LeftOut::Unmeasured) { Safest::Unknown } else { Safest::NoRow(None) };
         }
-        if self.first_unmeasured().is_some() {
-            return Some(Safest::Unknown);
+        let mut edges = Vec::new();
+        for (&row, &rival) in rows.iter().flat_map(|row| rows.iter().map(move |rival| (row, rival))) {
+            edges.extend(incidents.iter().flat_map(|&incident| self.edges(Place { row, incident }, rival)));
         }
-        let mut rows: Vec<Worst> = (0..table.rows.len()).filter_map(|row| self.worst_of(row)).collect();
-        rows.sort_by(|a, b| b.share.total_cmp(&a.share));
-        let Some(best) = rows.first() else {
-            return Some(Safest::NoRow);
-        };
-        let is_equal = |other: &&Worst| {
-            let wins = best.by_trial.iter().zip(&other.by_trial).filter(|(best, other)| best > other).count();
-            5 * wins < 4 * best.by_trial.len() && best.share - other.share < EQUAL_WITHIN
-        };
-        Some(Safest::Rows(rows.iter().filter(is_equal).map(|worst| (worst.row, worst.share)).collect()))
-    }
-
-    /// The verdict in words; `None` while there is none.
-    pub fn sentence(&self, lang: Lang) -> Option<Sentence> {
-        let (lead, rest) = match self.safest()? {
-            Safest::Unranked => return None,
-            Safest::Unknown => (
-                say!(
-                    lang,
-                    "Some cells were not measured, so no row is named safest.",
-                    "有些格子未测量，因此无法指出哪一行最稳妥。"
-                ),
-                self.first_unmeasured()?.0.get(lang).to_owned(),
-            ),
-            Safest::NoRow => (say!(lang, "No row is safe here.", "这里没有一行是稳妥的。"), self.why_no_row(lang)),
-            Safest::Rows(rows) => return Some(self.naming(&rows, lang)),
-        };
-        Some(Sentence { lead, rest })
-    }
-
-    fn why_no_row(&self, lang: Lang) -> String {
-        let mut places = self.table().places();
-        let has_reloads = self.table().question.incidents.iter().any(|incident| incident.shows == Shows::SaveAndReload);
-        let requests = if has_reloads {
-            lang.pick("saves or of its reloads", "保存或读取")
-        } else {
-            lang.pick("requests", "请求")
-        };
-        let is_write_lost = places.any(|place| Figures::of(&self.cell(place).trials).count(Fate::Lost) > 0);
-        let lost = if is_write_lost {
-            lang.pick(", or loses a confirmed write", "，或者丢失了已确认的写入")
-        } else {
-            ""
-        };
-        say!(
-            lang,
-            "In some incident, each serves under half of its {requests}{lost}.",
-            "每一行都在某种事故中只处理了不到一半的{requests}{lost}。"
-        )
-    }
-
-    /// The phrases of these rows in the table's order. A row that was copied and not changed is named once.
-    fn phrases(&self, is_wanted: impl Fn(usize) -> bool, lang: Lang) -> Vec<String> {
-        let rows = (0..self.table().rows.len()).filter(|row| is_wanted(*row));
-        kit::distinct(rows.map(|row| self.table().name(row, lang).phrase))
-    }
-
-    fn naming(&self, rows: &[(usize, f64)], lang: Lang) -> Sentence {
-        let is_safest = |row| rows.iter().any(|(safest, _)| *safest == row);
-        let (named, others) = (self.phrases(is_safest, lang), self.phrases(|row| !is_safest(row), lang));
-        let lead = if others.is_empty() {
-            say!(lang, "These runs show no row to be safer than another.", "从这些运行中看不出哪一行更稳妥。")
-        } else if named.len() > NAMED_MAX && others.len() < named.len() {
-            let others = others.join(lang.pick("; and ", "”和“"));
-            say!(lang, "Safest here: every row except {others}.", "除了“{others}”，其余各行在这里同样稳妥。")
-        } else {
-            let named = named.join(lang.pick("; or ", "”或“"));
-            say!(lang, "Safest here: {named}.", "这里最稳妥的是“{named}”。")
-        };
-        let least = rows.iter().map(|(_, share)| *share).fold(1.0, f64::min);
-        let share = percent(least, lang);
-        let at_least = if least < 1.0 { lang.pick("at least ", "至少") } else { "" };
-        let rest = match named.len() {
-            1 if least < 1.0 => {
-                say!(lang, "It serves {share} in its worst incident.", "在最不利的事故中，它处理了 {share} 的请求。")
+        let of_pair = |row, rival| edges.iter().filter(move |edge| (edge.place.row, edge.rival) == (row, rival));
+        let beats = |row, rival| of_pair(row, rival).any(|edge| edge.is_clear) && of_pair(rival, row).next().is_none();
+        let (best, rivals): (Vec<usize>, Vec<usize>) =
+            rows.iter().partition(|row| edges.iter().all(|edge| edge.rival != **row));
+        if best.is_empty() || !best.iter().all(|row| rivals.iter().all(|rival| beats(*row, *rival))) {
+            let mut unbeaten =
+                Vec::from_iter(rows.iter().copied().filter(|row| !rows.iter().any(|other| beats(*other, *row))));
+            if unbeaten.len() < 2 {
+                unbeaten.clone_from(rows);
             }
-            1 => say!(lang, "It serves {share} in every incident.", "在每种事故中，它都处理了 {share} 的请求。"),
-            _ if others.is_empty() => {
-                say!(
-                    lang,
-                    "Each serves {at_least}{share} in every incident.",
-                    "各行在每种事故中都{at_least}处理了 {share} 的请求。"
-                )
-            }
-            count => say!(
-                lang,
-                "The {count} safest rows serve {at_least}{share} in every incident.",
-                "最稳妥的 {count} 行在每种事故中都{at_least}处理了 {share} 的请求。"
-            ),
-        };
-        Sentence { lead, rest }
+            return trade_off(&edges, &unbeaten).map_or(Safest::Close(unbeaten), Safest::TradeOff);
+        }
+
+        let table = self.table();
+        let is_single =
+            |incident: &&usize| rivals.is_empty() && table.question.incidents[**incident].is_single_failure();
+        let required = Vec::from_iter(incidents.iter().chain(set_aside.iter().filter(is_single)));
+        let mut cells = table.places().filter(|place| best.contains(&place.row) && required.contains(&&place.incident));
+        if let Some(failed) = cells.find(|place| !self.survives(*place) || self.overloaded_trials(*place) > 0) {
+            return Safest::NoRow(Some(failed));
+        }
+        let is_one_row = best.iter().all(|row| table.rows[*row] == table.rows[best[0]]);
+        let beats_nothing = rivals.is_empty() && left_out.iter().all(|why| *why == LeftOut::Unmeasured);
+        if beats_nothing && !is_one_row { Safest::Close(best) } else { Safest::Rows(best) }
     }
+}
+
+/// The two opposed edges among these rows that say most: clear ones first, and then large ones.
+fn trade_off(edges: &[Edge], rows: &[usize]) -> Option<[Edge; 2]> {
+    let weight = |edge: &Edge| {
+        let [a, b] = edge.values;
+        f64::from(u8::from(edge.is_clear)) + (a - b).abs() / a.max(b)
+    };
+    let among = || edges.iter().filter(|edge| rows.contains(&edge.place.row) && rows.contains(&edge.rival));
+    let opposed = |first: &Edge, second: &Edge| (first.place.row, first.rival) == (second.rival, second.place.row);
+    let pairs =
+        among().flat_map(|first| among().filter(move |second| opposed(first, second)).map(|second| [*first, *second]));
+    let lesser = |[first, second]: &[Edge; 2]| weight(first).min(weight(second));
+    pairs.filter(|[first, second]| weight(first) >= weight(second)).max_by(|a, b| lesser(a).total_cmp(&lesser(b)))
 }

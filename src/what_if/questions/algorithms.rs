@@ -55,6 +55,7 @@ pub(super) static QUESTION: Question = Question {
     rows: &["sync", "async", "quorums", "raft", "paxos"],
     name,
     objection,
+    may_read_old: |_| false,
     incidents: &[
         Incident { id: "normal", title: NORMAL_DAY, shows: Shows::Median },
         Incident {

@@ -49,6 +49,7 @@ pub(super) static QUESTION: Question = Question {
     rows: &["modulo", "ring,1", "ring,16", "ring,256", "rendezvous"],
     name,
     objection,
+    may_read_old: |_| false,
     incidents: &[
         Incident {
             id: "normal",

@@ -40,6 +40,7 @@ pub(super) static QUESTION: Question = Question {
     rows: &["3,1,1", "3,2,2", "3,1,3", "5,3,3"],
     name,
     objection,
+    may_read_old,
     incidents: &[
         Incident { id: "normal", title: NORMAL_DAY, shows: Shows::SaveAndReload },
         Incident {
@@ -87,11 +88,16 @@ fn quorums(row: &Values) -> [u64; 3] {
     ["n", "r", "w"].map(|key| row.number(key))
 }
 
+/// A few hundred reloads need not meet the race that such a row can lose.
+fn may_read_old(row: &Values) -> bool {
+    let [n, r, w] = quorums(row);
+    r + w <= n
+}
+
 fn name(row: &Values, lang: Lang) -> RowName {
     let [n, r, w] = quorums(row);
     let title = say!(lang, "N {n}, R {r}, W {w}", "N {n}，R {r}，W {w}");
-    // A few hundred reloads need not meet the race that such a row can lose.
-    let risk = if r + w <= n { lang.pick("; reads can be old", "，可能读到旧数据") } else { "" };
+    let risk = if may_read_old(row) { lang.pick("; reads can be old", "，可能读到旧数据") } else { "" };
     let detail = say!(lang, "read {r} of {n}, write {w} of {n}{risk}", "{n} 个副本，读 {r} 个，写 {w} 个{risk}");
     RowName { phrase: title.clone(), title, detail }
 }

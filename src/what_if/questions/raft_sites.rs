@@ -50,6 +50,7 @@ pub(super) static QUESTION: Question = Question {
     rows: &["5", "3,2", "1,1,1", "2,2,1"],
     name,
     objection,
+    may_read_old: |_| false,
     incidents: &[
         Incident { id: "normal", title: NORMAL_DAY, shows: Shows::Median },
         Incident { id: "two", title: Text::new("Two servers crash", "两台服务器崩溃"), shows: Shows::LongestWait },

@@ -46,6 +46,7 @@ pub(super) static QUESTION: Question = Question {
     rows: &["150,off", "150,on", "500,on", "1000,on"],
     name,
     objection,
+    may_read_old: |_| false,
     incidents: &[
         Incident { id: "normal", title: NORMAL_DAY, shows: Shows::Median },
         Incident { id: "leader", title: Text::new("Leader crashes", "领导者崩溃"), shows: Shows::LongestWait },

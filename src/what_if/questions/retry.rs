@@ -71,6 +71,7 @@ pub(super) static QUESTION: Question = Question {
     rows: &["1000,1", "300,3,200", "300,3,1000", "1000,3,200"],
     name,
     objection,
+    may_read_old: |_| false,
     incidents: &[
         Incident { id: "normal", title: Text::new("Normal day", "平常"), shows: Shows::Slow },
         Incident { id: "loss", title: Text::new("{loss} of messages lost", "丢失 {loss} 的消息"), shows: Shows::Slow },

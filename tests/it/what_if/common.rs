@@ -53,12 +53,7 @@ pub fn face(results: &Results, row: usize, incident: &str) -> Face {
 
 /// The rows that are named safest, in the table's order; none if the table names none.
 pub fn safest_rows(results: &Results) -> Vec<usize> {
-    let Some(Safest::Rows(rows)) = results.safest() else {
-        return Vec::new();
-    };
-    let mut rows: Vec<usize> = rows.iter().map(|(row, _)| *row).collect();
-    rows.sort_unstable();
-    rows
+    if let Some(Safest::Rows(rows)) = results.safest() { rows } else { Vec::new() }
 }
 
 /// Asserts that each cell with a theory is within `tolerance` of it, and that there is such a cell. A theory of none

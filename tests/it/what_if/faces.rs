@@ -48,8 +48,7 @@ fn small_line(results: &Results) -> Option<String> {
 }
 
 fn sentence(results: &Results) -> String {
-    let sentence = results.sentence(Lang::En).unwrap();
-    format!("{} {}", sentence.lead, sentence.rest)
+    results.sentence(Lang::En).unwrap().whole(Lang::En)
 }
 
 #[test]
@@ -143,38 +142,52 @@ fn a_row_that_loses_a_write_is_red_and_never_safest() {
 }
 
 #[test]
-fn a_row_that_is_beaten_in_under_four_fifths_of_the_trials_is_an_equal_unless_it_collapses() {
-    let best = [970; 5];
-    assert_eq!(safest_rows(&rows_serving(&[[960, 960, 960, 960, 980], best])), [1]);
-    assert_eq!(safest_rows(&rows_serving(&[[950, 950, 950, 970, 980], best])), [0, 1]);
-    assert_eq!(safest_rows(&rows_serving(&[[500, 1000, 1000, 1000, 1000], best])), [1]);
-    assert_eq!(safest_rows(&rows_serving(&[[200, 1000, 1000, 1000, 1000], best])), [1]);
+fn a_lead_must_be_large_and_hold_from_trial_to_trial() {
+    let named = |other| safest_rows(&rows_serving(&[other, [970; 5]]));
+    assert_eq!(named([920, 930, 925, 935, 920]), [1]);
+    assert_eq!(named([200, 500, 970, 970, 970]), [1], "it collapses twice, and never leads");
+    assert!(named([968; 5]).is_empty(), "it wins every trial, but by little");
+    assert!(named([200, 1000, 1000, 1000, 1000]).is_empty(), "one run decides");
+    assert!(named([1000, 1000, 1000, 950, 950]).is_empty());
 }
 
 #[test]
-fn the_sentence_names_the_safest_rows_or_the_few_others() {
+fn the_sentence_names_rows_that_tie_and_beat_the_rest() {
     let (good, bad) = ([970; 5], [600; 5]);
     let check = |rows: &[[usize; 5]], expected: &str| assert_eq!(sentence(&rows_serving(rows)), expected);
-    check(&[bad, good], "Safest here: a timeout of 2 s, with no retry. It serves 97 % in its worst incident.");
+    check(&[bad, good], "Safest here: a timeout of 2 s, with no retry. It serves at least 97 % in every incident.");
     check(
-        &[good, bad, [1000, 1000, 1000, 950, 950]],
+        &[[960, 980, 970, 965, 970], bad, good],
         "Safest here: a timeout of 1 s, with no retry; or a timeout of 3 s, with no retry. \
-         The 2 safest rows serve at least 97 % in every incident.",
+         Each serves at least 96 % in every incident.",
     );
-    check(
-        &[good, good, bad, good],
-        "Safest here: every row except a timeout of 3 s, with no retry. \
-         The 3 safest rows serve at least 97 % in every incident.",
-    );
-    check(
-        &[good, good],
-        "These runs show no row to be safer than another. Each serves at least 97 % in every incident.",
-    );
-    assert!(sentence(&rows_serving(&[[490; 5], [0; 5]])).starts_with("No row is safe here."));
+    assert!(sentence(&rows_serving(&[good, good])).starts_with("These runs are too close to name a row."));
+    assert!(sentence(&rows_serving(&[[490; 5], [0; 5]])).starts_with("No row is named safest. In “Service freezes"));
 }
 
 #[test]
-fn no_row_is_named_before_the_last_trial_or_if_a_cell_is_not_measured() {
+fn far_more_calls_count_as_worse() {
+    let with_calls = |calls| {
+        let mut results = Results::new(table("retry?row=1000,1&row=2000,1"));
+        for (place, number) in results.wanted() {
+            let (served, calls) = if (place.row, place.incident) == (0, 2) { (1000, calls) } else { (900, 1000) };
+            let counted = Counted::Requests { each: serving(served), messages: 9, calls: Some(calls) };
+            results.take(place, number, Ok(trial(number, counted)));
+        }
+        results
+    };
+    assert_eq!(safest_rows(&with_calls(1200)), [0]);
+    let said = sentence(&with_calls(3000));
+    assert!(
+        said.starts_with("It is a trade-off.")
+            && said.contains("1.0 against 3.0")
+            && said.contains("100 % against 90 %"),
+        "{said}"
+    );
+}
+
+#[test]
+fn no_row_is_named_before_the_last_trial_and_one_that_is_not_measured_is_left_out() {
     let done = rows_serving(&[[600; 5], [970; 5]]);
     let mut results = done.changed_to(table("retry?row=2000,1&row=3000,1"));
     assert_eq!(face(&results, 0, "freeze").large, "97 %");
@@ -186,8 +199,8 @@ fn no_row_is_named_before_the_last_trial_or_if_a_cell_is_not_measured() {
         results.take(place, number, outcome);
     }
     assert_eq!(face(&results, 1, "freeze").large, "not measured");
-    assert_eq!(results.safest(), Some(Safest::Unknown));
-    assert!(sentence(&results).ends_with("no row is named safest. Too long."));
+    assert_eq!(results.safest(), Some(Safest::Rows(vec![0])));
+    assert!(sentence(&results).ends_with("Rows that were not measured are left out."));
     assert!(results.csv(&|_| String::new(), Lang::En).ends_with(",freeze,,,,,,,,,,,,,Too long.\n"));
     assert_eq!(done.changed_to(table("retry?queue=20&row=2000,1")).progress(), 0);
 }

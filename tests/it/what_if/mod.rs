@@ -13,3 +13,4 @@ mod raft_timeout;
 mod random;
 mod released;
 mod retry;
+mod verdicts;

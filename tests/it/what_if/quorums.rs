@@ -57,8 +57,8 @@ fn five_replicas_without_overlap_show_old_reloads_too() {
 #[test]
 fn a_row_whose_reloads_are_all_old_or_all_fail_is_not_safe() {
     let sentence = results("quorums?row=3,1,1&row=3,3,1").sentence(Lang::En).unwrap();
-    assert_eq!(sentence.lead, "No row is safe here.");
-    assert_eq!(sentence.rest, "In some incident, each serves under half of its saves or of its reloads.");
+    assert_eq!(sentence.lead, "No row is named safest.");
+    assert!(sentence.rest.starts_with("In “One replica is down”, most requests"), "{}", sentence.rest);
 }
 
 #[test]

@@ -35,7 +35,7 @@ fn value(spec: &Param, random: &mut Random) -> i64 {
     }
 }
 
-fn values(specs: &'static [Param], random: &mut Random) -> Values {
+pub fn values(specs: &'static [Param], random: &mut Random) -> Values {
     let mut values = Values::defaults(specs);
     specs.iter().for_each(|spec| values.set(spec.key, value(spec, random)));
     values

@@ -147,11 +147,8 @@ impl Filling {
             return;
         }
         self.sentence = Lang::ALL.map(|lang| self.results.sentence(lang));
-        // A mark on every row would say nothing.
-        if let Some(Safest::Rows(rows)) = self.results.safest()
-            && rows.len() < self.table().rows.len()
-        {
-            self.safest_rows = rows.iter().map(|(row, _)| *row).collect();
+        if let Some(Safest::Rows(rows)) = self.results.safest() {
+            self.safest_rows = rows;
         }
     }
 }

@@ -147,7 +147,7 @@ impl View<'_> {
         let filling = &self.page.filling;
         match filling.sentence(self.lang) {
             _ if !filling.is_complete() => String::new(),
-            Some(sentence) => format!("{} {}", sentence.lead, sentence.rest),
+            Some(sentence) => sentence.whole(self.lang),
             None => say!(self.lang, "The table is complete.", "表格已填完。"),
         }
     }
