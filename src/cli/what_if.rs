@@ -245,7 +245,10 @@ impl Block {
             Tone::Bad => ("✗ ", Some(Colour::Bad)),
             Tone::Plain => ("", None),
         };
-        Self { lines: vec![format!("{sign}{}", face.large), face.small.unwrap_or_default()], colour }
+        Self {
+            lines: vec![format!("{sign}{}", face.large), face.small.unwrap_or_default(), face.cost.unwrap_or_default()],
+            colour,
+        }
     }
 }
 
@@ -333,7 +336,7 @@ fn cell_json(results: &Results, place: Place) -> Value {
     let is_measured = cell.unmeasured.is_none();
     let theory = if is_measured { table.theory(place) } else { None };
     json!({
-        "incident": incident.id,
+        "incident": incident.trouble.id(),
         "title": table.filled(&incident.title, lang()),
         "figures": is_measured.then(|| figures_json(&Figures::of(&cell.trials))),
         "why": cell.unmeasured.as_ref().map(|reason| reason.0.get(lang())),
@@ -358,5 +361,6 @@ fn figures_json(figures: &Figures) -> Value {
         "longest_us": figures.longest().map(|time| time.0),
         "messages": figures.messages,
         "load": figures.load(),
+        "needless_elections": figures.elections,
     })
 }

@@ -8,6 +8,9 @@ use crate::homework::query::decoded;
 use crate::i18n::{Text, say, text};
 use crate::session::Param;
 
+/// Further settings are left out at the end of a row while they have their defaults. Programs find rows by this text.
+const SETTINGS_WRITTEN_MIN: usize = 4;
+
 /// Something in an address, a field or an argument that cannot be used.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Complaint {
@@ -51,7 +54,9 @@ impl Values {
 
     /// A row as it is written in an address.
     pub fn row_text(&self) -> String {
-        self.iter().map(|(spec, value)| spec.word(value)).collect::<Vec<_>>().join(",")
+        let changed = self.iter().enumerate().filter(|(_, (spec, value))| *value != spec.default).last();
+        let count = changed.map_or(0, |(index, _)| index + 1).max(SETTINGS_WRITTEN_MIN);
+        self.iter().take(count).map(|(spec, value)| spec.word(value)).collect::<Vec<_>>().join(",")
     }
 }
 

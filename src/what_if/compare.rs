@@ -15,6 +15,9 @@ const COLLAPSE: f64 = 0.25;
 /// So many times a rival's calls per request raise a doubt, and so many are clearly worse.
 const DOUBTFUL_LOAD: f64 = 1.25;
 const CLEAR_LOAD: f64 = 1.5;
+/// So many more needless elections in a trial raise a doubt, and so many are clearly worse.
+const DOUBTFUL_ELECTIONS: f64 = 0.5;
+const CLEAR_ELECTIONS: f64 = 0.75;
 
 /// What rows are compared by. Times are not among it.
 #[derive(Copy, Clone, PartialEq, Eq, Debug)]
@@ -23,6 +26,8 @@ pub enum Measure {
     Served,
     /// Calls per request.
     Load,
+    /// Needless elections in a trial.
+    Elections,
 }
 
 /// A figure in which one row does better than another.
@@ -96,6 +101,16 @@ impl Results {
             && more > DOUBTFUL_LOAD * less
         {
             add(Measure::Load, [less, more], more >= CLEAR_LOAD * less && is_significant(&each_more, &each_less));
+        }
+        let elections = Figures::elections_per_trial;
+        if let (Some((less, each_less)), Some((more, each_more))) = (own.values(elections), other.values(elections))
+            && more - less > DOUBTFUL_ELECTIONS
+        {
+            add(
+                Measure::Elections,
+                [less, more],
+                more - less >= CLEAR_ELECTIONS && is_significant(&each_more, &each_less),
+            );
         }
         edges
     }

@@ -21,7 +21,7 @@ impl Results {
         let mut text = format!("{HEADER}\n");
         for place in table.places() {
             let row = table.rows[place.row].row_text();
-            let start = [table.question.listed.id, &row, table.question.incidents[place.incident].id];
+            let start = [table.question.listed.id, &row, table.question.incidents[place.incident].trouble.id()];
             let mut add = |columns: &[String], note: &str| {
                 text += &csv(start.into_iter().chain(columns.iter().map(String::as_str)).chain([note]));
                 text.push('\n');

@@ -1,9 +1,9 @@
-//! What a cell shows: one large figure, at most one small line, and all its figures once it is pressed.
+//! What a cell shows: one large figure, at most one small line, its cost, and all its figures once it is pressed.
 
 use super::figures::Figures;
 use super::judge::Fate;
 use super::plan::{Clients, Kind};
-use super::question::Shows;
+use super::question::{Count, Shows};
 use super::results::Results;
 use super::table::Place;
 use super::trial::Trial;
@@ -38,6 +38,8 @@ pub struct Face {
     pub large: String,
     /// The small line.
     pub small: Option<String>,
+    /// What the row costs the system here: calls, or needless elections.
+    pub cost: Option<String>,
 }
 
 /// One figure of a cell that is pressed.
@@ -56,7 +58,12 @@ impl Results {
     pub fn face(&self, place: Place, lang: Lang) -> Option<Face> {
         let cell = self.cell(place);
         if cell.unmeasured.is_some() {
-            return Some(Face { tone: Tone::Plain, large: say!(lang, "not measured", "未测量"), small: None });
+            return Some(Face {
+                tone: Tone::Plain,
+                large: say!(lang, "not measured", "未测量"),
+                small: None,
+                cost: None,
+            });
         }
         cell.trials.first()?;
         let shows = self.table().question.incidents[place.incident].shows;
@@ -65,7 +72,7 @@ impl Results {
         if let Some(keys) = pooled.keys {
             let values = each.iter().filter_map(|figures| figures.keys).map(|ratio| ratio.value());
             let small = range(values, shows, SHARE_SPREAD_MAX * keys.value(), lang);
-            return Some(Face { tone: Tone::Plain, large: ratio(keys.value(), shows, lang), small });
+            return Some(Face { tone: Tone::Plain, large: ratio(keys.value(), shows, lang), small, cost: None });
         }
         let served = pooled.share(Fate::Served);
         let tone = if served < FAIR_SHARE_MIN || pooled.count(Fate::Lost) > 0 {
@@ -81,7 +88,7 @@ impl Results {
             .or_else(|| self.stays_overloaded(place).then(|| say!(lang, "stays overloaded", "持续过载")))
             .or_else(|| range(shares, shows, SHARE_SPREAD_MAX, lang))
             .or_else(|| times(&pooled, &each, shows, lang));
-        Some(Face { tone, large, small })
+        Some(Face { tone, large, small, cost: cost(&pooled, lang) })
     }
 
     /// A timeout below the time of a call also fails to the end, even at a service that is nearly idle.
@@ -140,6 +147,7 @@ impl Results {
         add(say!(lang, "Calls per request", "每个请求的调用次数"), &|figures| {
             Some(format!("{:.1}", figures.load()?))
         });
+        add(say!(lang, "Needless elections", "多余的选举"), &|figures| Some(figures.elections?.to_string()));
         details
     }
 
@@ -161,10 +169,15 @@ impl Results {
         } else {
             ""
         };
+        let elections = if matches!(question.count, Count::RequestsAndElections) {
+            lang.pick(" Elections are averages per run.", "选举次数是每次运行的平均值。")
+        } else {
+            ""
+        };
         say!(
             lang,
-            "Each cell has {trials} simulated runs.{slow} This is a small model: use it to compare, then measure your own system.",
-            "每格有 {trials} 次模拟运行。{slow}这只是一个小模型：用它来比较，再实测你自己的系统。"
+            "Each cell has {trials} simulated runs.{slow}{elections} This is a small model: use it to compare, then measure your own system.",
+            "每格有 {trials} 次模拟运行。{slow}{elections}这只是一个小模型：用它来比较，再实测你自己的系统。"
         )
     }
 }
@@ -193,6 +206,14 @@ fn range(values: impl Iterator<Item = f64>, shows: Shows, spread_max: f64, lang:
     let range = format!("{}–{}", number(low, shows), number(high, shows));
     let range = if shows == Shows::Multiple { range } else { with_percent_sign(&range, lang) };
     Some(say!(lang, "runs: {range}", "各次：{range}"))
+}
+
+fn cost(pooled: &Figures, lang: Lang) -> Option<String> {
+    if let Some(load) = pooled.load() {
+        return Some(say!(lang, "{load:.1} calls per request", "每个请求调用 {load:.1} 次"));
+    }
+    let elections = pooled.elections_per_trial().filter(|count| *count > 0.0)?;
+    Some(say!(lang, "{elections:.1} needless elections", "多余选举 {elections:.1} 次"))
 }
 
 /// What matters more than the share that is served.

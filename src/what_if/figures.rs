@@ -8,8 +8,12 @@ use crate::sim::Micros;
 const SLOW_REQUESTS_MIN: usize = 1_000;
 
 /// The pooled counts of some trials.
-#[derive(Clone, PartialEq, Debug)]
+#[derive(Clone, PartialEq, Debug, Default)]
 pub struct Figures {
+    /// How many they are.
+    pub trials: u32,
+    /// Their needless elections, if those are counted.
+    pub elections: Option<u32>,
     /// Their requests; none if keys are counted.
     pub requests: Vec<Request>,
     /// Their messages.
@@ -23,10 +27,12 @@ pub struct Figures {
 impl Figures {
     /// Pools trials.
     pub fn of<'a>(trials: impl IntoIterator<Item = &'a Trial>) -> Self {
-        let mut sum = Self { requests: Vec::new(), messages: 0, calls: None, keys: None };
+        let mut sum = Self::default();
         for trial in trials {
+            sum.trials += 1;
             match &trial.counted {
-                Counted::Requests { each, messages, calls } => {
+                Counted::Requests { each, messages, calls, elections } => {
+                    sum.elections = elections.map(|elections| elections + sum.elections.unwrap_or(0));
                     sum.requests.extend(each);
                     sum.messages += messages;
                     sum.calls = calls.map(|calls| calls + sum.calls.unwrap_or(0));
@@ -42,7 +48,7 @@ impl Figures {
 
     /// The figures of those requests that pass a test.
     pub fn only(&self, test: impl Fn(&Request) -> bool) -> Self {
-        Self { requests: self.requests.iter().copied().filter(test).collect(), messages: 0, calls: None, keys: None }
+        Self { requests: self.requests.iter().copied().filter(test).collect(), ..Self::default() }
     }
 
     /// How many requests had this fate.
@@ -84,6 +90,11 @@ impl Figures {
     /// Calls to the service for each request.
     pub fn load(&self) -> Option<f64> {
         self.calls.map(|calls| f64::from(calls) / self.requests.len() as f64)
+    }
+
+    /// Needless elections in a trial, on average.
+    pub fn elections_per_trial(&self) -> Option<f64> {
+        self.elections.map(|elections| f64::from(elections) / f64::from(self.trials))
     }
 
     /// Whether the service, whose load is counted, serves under half in the last quarter of the run.

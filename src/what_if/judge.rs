@@ -3,10 +3,10 @@
 use super::plan::{Clients, Due, Kind, Plan};
 use super::trial::{Counted, Unmeasured};
 use crate::i18n::{Lang, text};
-use crate::session::{Operation, Outcome, Session};
+use crate::session::{Operation, Returned, Session};
 use crate::sim::{Micros, NodeId};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A request that was due.
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -34,7 +34,10 @@ pub enum Fate {
     Lost,
 }
 
-pub(super) fn requests(run: &Session, plan: &Plan) -> Result<Counted, Unmeasured> {
+/// The letters on Raft's request for a vote. Pre-votes have others.
+const VOTE_REQUEST: &str = "V?";
+
+pub(super) fn requests(run: &Session, plan: &Plan, counts_elections: bool) -> Result<Counted, Unmeasured> {
     let history = run.history(usize::MAX, Lang::En);
     let (each, service) = match &plan.clients {
         Clients::None => (Vec::new(), None),
@@ -50,7 +53,10 @@ pub(super) fn requests(run: &Session, plan: &Plan) -> Result<Counted, Unmeasured
     let mut sent = run.space_time(plan.from, plan.until, usize::MAX).arrows;
     sent.retain(|arrow| is_counted(arrow.sent_at, plan));
     let calls = service.map(|service| sent.iter().filter(|arrow| arrow.to == service).count() as u32);
-    Ok(Counted::Requests { each, messages: sent.len() as u32, calls })
+    let candidacies =
+        sent.iter().filter(|arrow| arrow.letters == VOTE_REQUEST).map(|arrow| (arrow.from, arrow.sent_at));
+    let elections = counts_elections.then(|| BTreeSet::from_iter(candidacies).len() as u32);
+    Ok(Counted::Requests { each, messages: sent.len() as u32, calls, elections })
 }
 
 fn is_counted(at: Micros, plan: &Plan) -> bool {
@@ -89,13 +95,13 @@ fn automatic(history: &[Operation], open_max: usize, plan: &Plan) -> Result<Vec<
     Ok(counted.map(|operation| judged(Some(operation), Kind::Other, operation.invoked.at, plan)).collect())
 }
 
-/// The greatest value that a reload found, or zero. It is read from the reply's text, since `Operation::returned` has
-/// no values for a conflict, and nothing at all in Raft, Paxos or primary and backup.
+/// The greatest value that a reload found, or zero.
 fn newest_value(reload: &Operation) -> u64 {
-    let Outcome::Answered(values) = &reload.outcome else {
-        return 0;
-    };
-    values.split(", ").filter_map(|value| value.parse().ok()).max().unwrap_or(0)
+    match reload.returned {
+        Some(Returned::Value(value)) => value.unwrap_or(0),
+        Some(Returned::Conflict(greatest)) => greatest,
+        other => panic!("a lesson that is asked to reload says what it found, and not {other:?}"),
+    }
 }
 
 fn scripted(history: &[Operation], dues: &[Due], open_max: usize, missing: Fate, plan: &Plan) -> Vec<Request> {

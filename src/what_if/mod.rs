@@ -19,6 +19,7 @@ mod safest;
 mod sentence;
 mod table;
 mod trial;
+mod trouble;
 mod typed;
 mod units;
 
@@ -35,4 +36,5 @@ pub use safest::Safest;
 pub use sentence::Sentence;
 pub use table::{Place, ROWS_MAX, Table};
 pub use trial::{Counted, Ratio, Trial, Unmeasured};
+pub use trouble::Trouble;
 pub use units::{amount, percent, set_time, time};

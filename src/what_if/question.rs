@@ -3,6 +3,7 @@
 use super::listing::Listed;
 use super::plan::Plan;
 use super::trial::Ratio;
+use super::trouble::Trouble;
 use crate::i18n::{Lang, Text};
 use crate::session::{Param, Session};
 use crate::sim::Micros;
@@ -49,19 +50,12 @@ pub struct Question {
 /// A column.
 #[derive(Debug)]
 pub struct Incident {
-    /// Its name in the CSV, and in the question's code.
-    pub id: &'static str,
+    /// What happens in it.
+    pub trouble: Trouble,
     /// Its heading.
     pub title: Text,
     /// What its cells show.
     pub shows: Shows,
-}
-
-impl Incident {
-    /// Whether at most one server, or one site, fails.
-    pub(super) fn is_single_failure(&self) -> bool {
-        !matches!(self.id, "two" | "second" | "failure")
-    }
 }
 
 /// The figure by which the cells of a column differ, where they serve equally many requests.
@@ -86,6 +80,8 @@ pub enum Shows {
 pub enum Count {
     /// The clients' requests, as the plan describes them.
     Requests,
+    /// Those, and Raft's needless elections.
+    RequestsAndElections,
     /// One ratio of keys.
     Keys(fn(&Case, &Session) -> Ratio),
 }
@@ -174,8 +170,8 @@ pub struct Case<'a> {
     pub numbers: &'a Values,
     /// The row's settings.
     pub row: &'a Values,
-    /// The id of the incident.
-    pub incident: &'static str,
+    /// What happens in the run.
+    pub incident: Trouble,
     /// The number of the trial, from zero.
     pub trial: u8,
     /// How many trials the cell has.

@@ -112,7 +112,7 @@ impl Results {
 
         let table = self.table();
         let is_single =
-            |incident: &&usize| rivals.is_empty() && table.question.incidents[**incident].is_single_failure();
+            |incident: &&usize| rivals.is_empty() && table.question.incidents[**incident].trouble.is_single_failure();
         let required = Vec::from_iter(incidents.iter().chain(set_aside.iter().filter(is_single)));
         let mut cells = table.places().filter(|place| best.contains(&place.row) && required.contains(&&place.incident));
         if let Some(failed) = cells.find(|place| !self.survives(*place) || self.overloaded_trials(*place) > 0) {

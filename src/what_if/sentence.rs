@@ -127,6 +127,10 @@ impl Results {
                 lang.pick("a request takes fewer calls", "每个请求的调用更少"),
                 edge.values.map(|it| format!("{it:.1}")),
             ),
+            Measure::Elections => (
+                lang.pick("a run has fewer needless elections", "每次运行的多余选举更少"),
+                edge.values.map(|it| format!("{it:.1}")),
+            ),
         };
         let doubt =
             if edge.is_clear { "" } else { lang.pick(", which is too close to call", "，但还不足以下结论") };

@@ -55,7 +55,7 @@ impl Table {
         Case {
             numbers: &self.numbers,
             row: &self.rows[place.row],
-            incident: self.question.incidents[place.incident].id,
+            incident: self.question.incidents[place.incident].trouble,
             trial,
             trials: self.question.trials,
             seed: self.seed + u64::from(trial),

@@ -4,6 +4,7 @@ use super::judge::{self, Request};
 use super::plan::{Clients, Plan};
 use super::question::Count;
 use super::table::{Place, Table};
+use super::trouble::Trouble;
 use super::units::both;
 use crate::checks::Verdict;
 use crate::i18n::{Text, say, text};
@@ -43,6 +44,8 @@ pub enum Counted {
         messages: u32,
         /// Those of them that went to the service, if the plan names one.
         calls: Option<u32>,
+        /// How often a server stood for election although no leader had crashed, if the question counts that.
+        elections: Option<u32>,
     },
     /// A ratio of keys.
     Keys(Ratio),
@@ -103,7 +106,9 @@ impl Table {
             let reason = Text::made(format!("The run breaks “{en}”."), format!("这次运行违反了“{zh}”。"));
             return Err(Unmeasured(reason));
         }
-        judge::requests(run, &self.plan(place, trial))
+        let counts_elections = matches!(self.question.count, Count::RequestsAndElections)
+            && self.case(place, trial).incident != Trouble::LeaderCrash;
+        judge::requests(run, &self.plan(place, trial), counts_elections)
     }
 }
 

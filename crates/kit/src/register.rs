@@ -1,7 +1,7 @@
 //! Formats and parses the commands and replies of a key-value register (put, get, compare-and-swap), for all lessons
 //! that use one.
 
-use crate::session::ViewRow;
+use crate::session::{Returned, ViewRow};
 use crate::{disk_row, joined, memory_row};
 use engine::i18n::{Lang, say};
 use engine::protocols::client::{Client, ClientNote};
@@ -55,6 +55,12 @@ pub fn reply(reply: Reply, lang: Lang) -> String {
         Reply::Swapped(true) => say!(lang, "swapped", "已替换"),
         Reply::Swapped(false) => say!(lang, "not as expected", "与预期不符，未替换"),
     }
+}
+
+/// What a read has found. Other replies have none.
+pub fn returned(reply: Reply) -> Option<Returned> {
+    let Reply::Value(value) = reply else { return None };
+    Some(Returned::Value(value.map(u64::from)))
 }
 
 /// Describes a client's message to a server.

@@ -27,20 +27,28 @@ fn placement(config: &Ch, joined: u16) -> Placement {
     config.placement(config.scheme_used(), &members)
 }
 
-/// The most keys that one member owns.
-pub fn most_owned(config: &Ch) -> u64 {
-    let mut loads = vec![0; usize::from(config.members)];
-    for owner in placement(config, 0).assign(&hashes()) {
-        loads[owner as usize] += 1;
-    }
-    loads.into_iter().max().unwrap_or(0)
+/// For each key, the nodes that have a copy, as a bit mask.
+fn holders(config: &Ch, joined: u16) -> Vec<u32> {
+    let (placement, hashes) = (placement(config, joined), hashes());
+    let holders = |(hash, owner): (&u64, _)| {
+        let is_distinct = true;
+        let replicas = placement.replicas(*hash, owner, config.replicas.into(), is_distinct);
+        replicas.iter().fold(0, |set, node| set | (1 << node))
+    };
+    hashes.iter().zip(placement.assign(&hashes)).map(holders).collect()
 }
 
-/// How many keys get another owner when the first spare joins.
+/// The most copies that one member has.
+pub fn most_held(config: &Ch) -> u64 {
+    let holders = holders(config, 0);
+    let held = |member: u16| holders.iter().filter(|set| **set & (1 << member) != 0).count() as u64;
+    (0..config.members).map(held).max().unwrap_or(0)
+}
+
+/// How many copies go to a node that lacked them when the first spare joins.
 pub fn moved_by_join(config: &Ch) -> u64 {
-    let hashes = hashes();
-    let [before, after] = [0, 1].map(|joined| placement(config, joined).assign(&hashes));
-    before.iter().zip(&after).filter(|(from, to)| from != to).count() as u64
+    let [before, after] = [0, 1].map(|joined| holders(config, joined));
+    before.iter().zip(&after).map(|(before, after)| u64::from((after & !before).count_ones())).sum()
 }
 
 /// The ways to choose some of the members.
@@ -54,13 +62,7 @@ pub struct Choices {
 
 /// Tries every choice of so many members that fail. A set of members is a bit mask.
 pub fn choices(config: &Ch, failed: u32) -> Choices {
-    let (placement, hashes) = (placement(config, 0), hashes());
-    let mut replica_sets: Vec<u32> = Vec::new();
-    for (hash, owner) in hashes.iter().zip(placement.assign(&hashes)) {
-        let is_distinct = true;
-        let replicas = placement.replicas(*hash, owner, config.replicas.into(), is_distinct);
-        kit::add_once(&mut replica_sets, replicas.iter().fold(0, |set, node| set | (1 << node)));
-    }
+    let replica_sets: Vec<u32> = kit::distinct(holders(config, 0));
     let mut choices = Choices { all: 0, fatal: 0 };
     for down in (0..1_u32 << config.members).filter(|set| set.count_ones() == failed) {
         choices.all += 1;

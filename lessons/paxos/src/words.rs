@@ -32,6 +32,10 @@ impl Wording for PaxosLesson {
             Answer::Register(reply) => register::reply(*reply, lang),
         }
     }
+    fn export_reply(answer: &Answer) -> Option<kit::session::Returned> {
+        let Answer::Register(reply) = answer else { return None };
+        register::returned(*reply)
+    }
     /// `propose 7`, or a client's request to a register, such as `put x 1`.
     fn parse_request(words: &str) -> Option<Request> {
         match words.split_whitespace().collect::<Vec<_>>()[..] {

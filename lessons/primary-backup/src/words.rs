@@ -12,6 +12,9 @@ use kit::session::{Handled, MessageRow, NoteRow, Picture, Wanted, Wording};
 use kit::{phrases, register};
 
 impl Wording for PrimaryBackupLesson {
+    fn export_reply(reply: &Reply) -> Option<kit::session::Returned> {
+        register::returned(*reply)
+    }
     fn timer(timer: &AnyTimer<Timer>, lang: Lang) -> String {
         phrases! { lang, match timer {
             AnyTimer::Retry => say("client retry timer", "客户端重试定时器"),

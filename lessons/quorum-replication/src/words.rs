@@ -100,9 +100,9 @@ impl Wording for QuorumReplicationLesson {
         let Reply::Found(register) = reply else {
             return Some(Returned::Done);
         };
-        let mut values = register.values();
-        let first = Returned::Value(values.next().map(u64::from));
-        Some(values.next().map_or(first, |_| Returned::Conflict))
+        let greatest = register.values().map(u64::from).max();
+        let conflict = greatest.filter(|_| register.values().count() > 1).map(Returned::Conflict);
+        conflict.or(Some(Returned::Value(greatest)))
     }
     /// `put 1`, `get`, `delete`, each also with a server: `get S2`, or after a key: `y get`; `replace`.
     fn parse_request(words: &str) -> Option<Request> {

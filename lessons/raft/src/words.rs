@@ -28,6 +28,9 @@ impl Wording for RaftLesson {
     fn reply(reply: &Reply, lang: Lang) -> String {
         register::reply(*reply, lang)
     }
+    fn export_reply(reply: &Reply) -> Option<kit::session::Returned> {
+        register::returned(*reply)
+    }
     fn export_request(request: &Command) -> String {
         register::print(request)
     }

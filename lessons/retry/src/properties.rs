@@ -91,8 +91,8 @@ pub fn properties(retry: &Retry) -> Vec<Watch<Retry>> {
     all.retain(|watch| match watch.id {
         "load-bounded" => retry.budget != BudgetRule::None,
         "spread" => is_spread && retry.clients >= SPREAD_CLIENTS_MIN,
-        // With a tail, requests can fail by chance although no fault is left.
-        "recovers" => !retry.has_tail(),
+        // If some calls are slow, requests can fail by chance although no fault is left.
+        "recovers" => !retry.has_slow_calls(),
         "settles" => retry.backup,
         _ => true,
     });

@@ -140,6 +140,7 @@ impl Lesson for RetryLesson {
             service_time: ms("service_ms"),
             tail_percent: count("tail_percent").into(),
             tail: ms("tail_ms"),
+            refusal_time: Micros(ms("service_ms").0 * chosen.number("refuse_percent") / 100),
             workers: count("workers"),
             queue_max: count("queue").into(),
             keep_keys_for: Micros::from_s(chosen.number("keep_keys_s")),

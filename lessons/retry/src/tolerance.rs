@@ -28,8 +28,8 @@ pub fn declared(world: &World<Retry>, pace: Micros) -> Tolerance<Retry> {
     let tolerance = Tolerance::<Retry>::of([operator(), backup, other_clients])
         .or([slow_backup])
         .or([operator(), service.excusing("recovers", ONE_SERVICE).excusing("settles", ONE_SERVICE)])
-        // With a tail, every attempt of a request can be too slow by chance.
-        .provided(|world, _| !world.protocol().has_tail())
+        // If some calls are slow, every attempt of a request can be too slow by chance.
+        .provided(|world, _| !world.protocol().has_slow_calls())
         .serving(
             |request| matches!(request, Request::Pay { .. }),
             |reply| matches!(reply, Reply::Paid { .. } | Reply::Accepted),

@@ -4,6 +4,7 @@ use super::servers::{self, DELAY, NORMAL_DAY, NOTHING_FAILS, ONE_CLIENT, WAIT, m
 use crate::i18n::{Lang, Text, say, text};
 use crate::protocols::{client, quorum_replication};
 use crate::sim::Micros;
+use crate::what_if::Trouble;
 use crate::what_if::listing::ALGORITHMS;
 use crate::what_if::{Case, Clients, Count, Due, Incident, Kind, Plan, Question, RowName, Script, Shows, Theory};
 use crate::what_if::{Values, set_time};
@@ -57,19 +58,19 @@ pub(super) static QUESTION: Question = Question {
     objection,
     may_read_old: |_| false,
     incidents: &[
-        Incident { id: "normal", title: NORMAL_DAY, shows: Shows::Median },
+        Incident { trouble: Trouble::Normal, title: NORMAL_DAY, shows: Shows::Median },
         Incident {
-            id: "slow",
+            trouble: Trouble::Slow,
             title: Text::new("A follower is {slow_ms} slower", "一个跟随者慢了 {slow_ms}"),
             shows: Shows::Median,
         },
         Incident {
-            id: "crash",
+            trouble: Trouble::CrashAfterSave,
             title: Text::new("Leader crashes just after a save", "领导者在保存后立即崩溃"),
             shows: Shows::LongestWait,
         },
         Incident {
-            id: "second",
+            trouble: Trouble::SecondCrash,
             title: Text::new("Later, a second server crashes", "之后又有一台服务器崩溃"),
             shows: Shows::LongestWait,
         },
@@ -161,7 +162,7 @@ fn objection(numbers: &Values, row: &Values) -> Option<Text> {
 
 /// How much later than usual S2 handles everything.
 fn slowness(case: &Case) -> Micros {
-    if case.incident == "slow" { case.numbers.ms("slow_ms") } else { Micros::ZERO }
+    if case.incident == Trouble::Slow { case.numbers.ms("slow_ms") } else { Micros::ZERO }
 }
 
 fn lesson_and_settings(case: &Case) -> (&'static str, String) {
@@ -235,19 +236,19 @@ fn plan(case: &Case) -> Plan {
         Raft | Paxos => servers::elect(&mut script, 1),
     }
     let caption = match case.incident {
-        "slow" => {
+        Trouble::Slow => {
             script.add(from, format!("slow S2 {}us", slow.0));
             let slow = set_time(numbers.get("slow_ms"));
             text!("S2 handles everything {slow} late.", "S2 处理每件事都晚 {slow}。")
         }
-        "crash" => {
+        Trouble::CrashAfterSave => {
             servers::crash(&mut script, confirmed, &[1]);
             text!(
                 "S1 confirms that the value {SAVES_BEFORE} is saved, and crashes. The user then reloads.",
                 "S1 确认数值 {SAVES_BEFORE} 已保存，随即崩溃。接着用户重新读取。"
             )
         }
-        "second" => {
+        Trouble::SecondCrash => {
             // In turn, since one of them has taken over from S1.
             let second = 1 + case.turn(row.number("servers") - 1);
             servers::crash(&mut script, times(3, period), &[1]);
@@ -276,8 +277,8 @@ fn plan(case: &Case) -> Plan {
 
 fn theory(case: &Case) -> Option<Theory> {
     let crashed = match case.incident {
-        "crash" => 1,
-        "second" => 2,
+        Trouble::CrashAfterSave => 1,
+        Trouble::SecondCrash => 2,
         _ => 0,
     };
     match algorithm(case.row) {

@@ -5,6 +5,7 @@ use crate::i18n::{Lang, Text, say, text};
 use crate::protocols::consistent_hashing::{ConsistentHashing, Key, Members, View, node_label};
 use crate::session::{Lesson, Params, Session};
 use crate::sim::{Micros, NodeId, sort_few};
+use crate::what_if::Trouble;
 use crate::what_if::listing::HASHING;
 use crate::what_if::{Case, Clients, Count, Incident, Plan, Question, Ratio, RowName, Script, Shows, Theory, Values};
 use kit::{Setting, given, join_with, param};
@@ -52,17 +53,17 @@ pub(super) static QUESTION: Question = Question {
     may_read_old: |_| false,
     incidents: &[
         Incident {
-            id: "normal",
-            title: Text::new("Fullest node, against the mean", "键最多的节点是平均值的几倍"),
+            trouble: Trouble::Normal,
+            title: Text::new("Fullest node, against the mean", "副本最多的节点是平均值的几倍"),
             shows: Shows::Multiple,
         },
         Incident {
-            id: "join",
-            title: Text::new("A node joins: keys that move", "一个节点加入：迁移的键"),
+            trouble: Trouble::Join,
+            title: Text::new("A node joins: copies that move", "一个节点加入：迁移的副本"),
             shows: Shows::Percent,
         },
         Incident {
-            id: "failure",
+            trouble: Trouble::NodesFail,
             title: Text::new("{failed} nodes fail: chance that some key is lost", "{failed} 个节点故障：有键丢失的概率"),
             shows: Shows::Percent,
         },
@@ -74,8 +75,8 @@ pub(super) static QUESTION: Question = Question {
     is_ranked: false,
     assumptions: &[
         Text::new(
-            "Lower is better in every column. The first two count only each key’s owner, which has its first copy.",
-            "每一列都是越小越好。前两列只统计每个键的归属节点，即存放第一个副本的节点。",
+            "Lower is better in every column. The first two count every copy of each key.",
+            "每一列都是越小越好。前两列统计每个键的所有副本。",
         ),
         Text::new(
             "Further copies go to the next nodes on the ring, to the next node numbers under modulo, and to the next \
@@ -134,25 +135,25 @@ fn plan(case: &Case) -> Plan {
     let mut script = Script::default();
     script.add(FILL_AT, "request C1 fill");
     let caption = match case.incident {
-        "join" => {
+        Trouble::Join => {
             let spare = node_label(NodeId(system.members));
             script.add(INCIDENT_AT, format!("request R1 join {spare}"));
             text!(
                 "This run stores {keys} keys, and {spare} joins. The figure counts 10,000 keys that are placed in the \
-                 same way. Percentages on the stage count 100,000, so they can differ a little.",
-                "这次运行存放了 {keys} 个键，随后 {spare} 加入。表中的数字统计的是按同样方式放置的 10,000 个键。画面上的百分比统计的是 100,000 个键，所以可能略有不同。"
+                 same way, with all their copies. Percentages on the stage count only first copies, so they can differ.",
+                "这次运行存放了 {keys} 个键，随后 {spare} 加入。表中的数字统计的是按同样方式放置的 10,000 个键及其所有副本。画面上的百分比只统计第一个副本，所以可能不同。"
             )
         }
-        "failure" => add_failure(&mut script, &system, case.numbers.number("failed") as usize),
+        Trouble::NodesFail => add_failure(&mut script, &system, case.numbers.number("failed") as usize),
         _ => text!(
             "This run stores {keys} keys, and nothing fails. The figure counts 10,000 keys that are placed in the \
-             same way, each only at its owner.",
-            "这次运行存放 {keys} 个键，没有故障。表中的数字统计的是按同样方式放置的 10,000 个键，每个键只算在它的归属节点上。"
+             same way, with all their copies.",
+            "这次运行存放 {keys} 个键，没有故障。表中的数字统计的是按同样方式放置的 10,000 个键及其所有副本。"
         ),
     };
     let values = This::PARAMS.iter().map(|spec| (spec, params.get(This::PARAMS, spec.key)));
     let changed = values.filter(|(spec, value)| *value != spec.default);
-    let from = if case.incident == "normal" { FILL_AT } else { INCIDENT_AT };
+    let from = if case.incident == Trouble::Normal { FILL_AT } else { INCIDENT_AT };
     Plan {
         lesson: "consistent-hashing",
         settings: join_with(changed.map(|(spec, value)| format!("{}={}", spec.key, spec.word(value))), " "),
@@ -204,13 +205,14 @@ fn add_failure(script: &mut Script, system: &ConsistentHashing, failed: usize) -
 
 fn count(case: &Case, run: &Session) -> Ratio {
     let system = This::protocol(run.params());
+    let whole = shares::KEYS * case.numbers.number("copies");
     match case.incident {
-        "join" => Ratio { part: shares::moved_by_join(&system), whole: shares::KEYS },
-        "failure" => {
+        Trouble::Join => Ratio { part: shares::moved_by_join(&system), whole },
+        Trouble::NodesFail => {
             let choices = shares::choices(&system, case.numbers.number("failed") as u32);
             Ratio { part: choices.fatal, whole: choices.all }
         }
-        _ => Ratio { part: shares::most_owned(&system) * u64::from(system.members), whole: shares::KEYS },
+        _ => Ratio { part: shares::most_held(&system) * u64::from(system.members), whole },
     }
 }
 
@@ -220,35 +222,36 @@ fn theory(case: &Case) -> Option<Theory> {
     let has_one_point = scheme == "ring" && case.row.get("points") == 1;
     let theory = |value, en, zh| Some(Theory { value, reason: Text::new(en, zh) });
     match (case.incident, scheme.as_str()) {
-        ("normal", _) if has_one_point => theory(
+        (Trouble::Normal, _) if copies == nodes => theory(1.0, "Every node has every key.", "每个节点都存有所有的键。"),
+        (Trouble::Normal, _) if has_one_point && copies == 1 => theory(
             (1..=nodes).map(|k| 1.0 / k as f64).sum(),
             "Over many rings of n nodes, the longest arc averages 1 + 1/2 + … + 1/n times the mean.",
             "对许多个有 n 个节点的环取平均，最长的弧是平均弧长的 1 + 1/2 + … + 1/n 倍。",
         ),
-        ("normal", "modulo" | "rendezvous") => theory(
+        (Trouble::Normal, "modulo" | "rendezvous") => theory(
             1.0,
-            "Every node is equally likely to own a key. With only 10,000 keys, chance adds a few percent.",
+            "Every node is equally likely to have a key. With only 10,000 keys, chance adds a few percent.",
             "每个节点得到一个键的概率都相同。只有 10,000 个键时，随机波动会使结果高出百分之几。",
         ),
-        ("join", "modulo") => theory(
-            count / (count + 1.0),
-            "Only one key in n + 1 has the same remainder for n nodes and for n + 1.",
-            "节点数从 n 变为 n + 1 时，每 n + 1 个键中只有一个的余数不变。",
+        (Trouble::Join, "modulo") => theory(
+            1.0 - copies as f64 / (count + 1.0),
+            "A key’s remainders for n nodes and for n + 1 are independent. So of c copies, a share c / (n + 1) lands on a node that had one.",
+            "节点数为 n 和 n + 1 时，一个键的两个余数互不相关。所以 c 个副本中，只有 c / (n + 1) 的比例落在原本就有副本的节点上。",
         ),
-        ("join", _) => theory(
+        (Trouble::Join, _) => theory(
             1.0 / (count + 1.0),
-            "Only the new node’s keys move. On average, it gets the same share as each other node.",
-            "只有归新节点的键需要迁移。平均而言，它的份额与其他节点相同。",
+            "Only the new node’s copies move. On average, it gets the same share as each other node.",
+            "只有归新节点的副本需要迁移。平均而言，它的份额与其他节点相同。",
         ),
-        ("failure", _) if failed < copies => {
+        (Trouble::NodesFail, _) if failed < copies => {
             theory(0.0, "Each key has more copies than nodes fail.", "每个键的副本数都多于故障节点数。")
         }
-        ("failure", "rendezvous") => theory(
+        (Trouble::NodesFail, "rendezvous") => theory(
             1.0,
             "With so many keys, any choice of nodes holds all copies of some key.",
             "键这么多时，任意一组节点都存有某个键的全部副本。",
         ),
-        ("failure", _) if failed == copies && (has_one_point || scheme == "modulo") => theory(
+        (Trouble::NodesFail, _) if failed == copies && (has_one_point || scheme == "modulo") => theory(
             // The divisor is the binomial coefficient.
             count / (0..failed).map(|k| (nodes - k) as f64 / (k + 1) as f64).product::<f64>(),
             "A key’s copies are on neighbouring nodes. So of all choices, only n lose a key, for n nodes.",

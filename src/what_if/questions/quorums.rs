@@ -4,6 +4,7 @@ use super::servers::{self, DELAY, NORMAL_DAY, NOTHING_FAILS, WAIT, joined, liste
 use crate::i18n::{Lang, Text, say, text};
 use crate::protocols::quorum_replication::QUEUE_MAX;
 use crate::sim::Micros;
+use crate::what_if::Trouble;
 use crate::what_if::listing::QUORUMS;
 use crate::what_if::{Case, Clients, Count, Due, Incident, Kind, Plan, Question, RowName, Script, Shows, Theory};
 use crate::what_if::{Values, set_time};
@@ -42,14 +43,19 @@ pub(super) static QUESTION: Question = Question {
     objection,
     may_read_old,
     incidents: &[
-        Incident { id: "normal", title: NORMAL_DAY, shows: Shows::SaveAndReload },
+        Incident { trouble: Trouble::Normal, title: NORMAL_DAY, shows: Shows::SaveAndReload },
         Incident {
-            id: "lag",
+            trouble: Trouble::Lag,
             title: Text::new("S1 to S2 (and S4) takes {lag_ms}", "S1 到 S2（及 S4）耗时 {lag_ms}"),
             shows: Shows::SaveAndReload,
         },
-        Incident { id: "one", title: Text::new("One replica is down", "一个副本宕机"), shows: Shows::SaveAndReload },
-        Incident { id: "two", title: Text::new("Two are down", "两个副本宕机"), shows: Shows::SaveAndReload },
+        Incident { trouble: Trouble::OneDown, title: Text::new("One replica is down", "一个副本宕机"), shows: Shows::SaveAndReload },
+        Incident { trouble: Trouble::TwoDown, title: Text::new("Two are down", "两个副本宕机"), shows: Shows::SaveAndReload },
+        Incident {
+            trouble: Trouble::CrashAfterSave,
+            title: Text::new("S1 crashes just after a save", "S1 在保存后立即崩溃"),
+            shows: Shows::SaveAndReload,
+        },
     ],
     trials: 5,
     plan,
@@ -75,6 +81,11 @@ pub(super) static QUESTION: Question = Question {
         Text::new(
             "The last replicas are down, for the whole run. If S2 is among them, the user reloads through S1.",
             "宕机的是编号最大的副本，并且整次运行都不恢复。如果其中有 S2，用户就通过 S1 读取。",
+        ),
+        Text::new(
+            "Where S1 crashes, a run has one save and one reload. The save reaches no more replicas than it needs, the \
+             user reloads through the last replica, and S1 never returns.",
+            "S1 崩溃的那一列，每次运行只有一次保存和一次读取。保存只到达它所需数量的副本，用户通过最后一个副本读取，S1 不再恢复。",
         ),
         Text::new(
             "Every request goes to all replicas, and no other server stands in for one. A save that fails is not \
@@ -115,18 +126,47 @@ fn objection(_: &Values, row: &Values) -> Option<Text> {
 /// How many replicas are up. They are the first ones.
 fn up(case: &Case) -> u64 {
     let down = match case.incident {
-        "one" => 1,
-        "two" => 2,
+        Trouble::OneDown => 1,
+        Trouble::TwoDown => 2,
         _ => 0,
     };
     case.row.number("n").saturating_sub(down)
 }
 
 fn plan(case: &Case) -> Plan {
+    let plan = saving_and_reloading(case);
+    if case.incident == Trouble::CrashAfterSave { with_crash(plan, case) } else { plan }
+}
+
+/// Leaves one save, which reaches only W replicas. S1 is one of them, and crashes before the reload.
+fn with_crash(mut plan: Plan, case: &Case) -> Plan {
+    let ([n, _, w], delay) = (quorums(case.row), case.numbers.ms("delay_ms"));
+    for replica in w + 1..=n {
+        plan.script.add(delay, format!("cut S1-S{replica}"));
+    }
+    let crash_at = plan.from + times(15, delay);
+    servers::crash(&mut plan.script, crash_at, &[1]);
+    let dues = vec![
+        Due { at: plan.from, kind: Kind::Save(1), words: "put 1 S1".to_owned() },
+        Due { at: crash_at + delay, kind: Kind::Reload, words: format!("get S{n}") },
+    ];
+    let Text { en, zh } = listed(&Vec::from_iter(1..=w));
+    Plan {
+        clients: Clients::Scripted { dues, open_max: QUEUE_MAX + 1, is_missing_lost: w == 1 },
+        until: crash_at + times(2, delay),
+        caption: Text::made(
+            format!("The save reaches only {en}. S1 confirms it, and crashes for good. The user reloads through S{n}."),
+            format!("这次保存只到达 {zh}。S1 确认保存之后崩溃，不再恢复。用户通过 S{n} 读取。"),
+        ),
+        ..plan
+    }
+}
+
+fn saving_and_reloading(case: &Case) -> Plan {
     let Case { numbers, row, .. } = case;
     let ([n, r, w], up) = (quorums(row), up(case));
     let delay = numbers.ms("delay_ms");
-    let lag = if case.incident == "lag" { numbers.ms("lag_ms") } else { Micros::ZERO };
+    let lag = if case.incident == Trouble::Lag { numbers.ms("lag_ms") } else { Micros::ZERO };
     // Long enough for every replica that is up, so that this timeout decides nothing.
     let slowest = lag + times(15, delay);
     let timeout_ms = slowest.as_ms().max(500);
@@ -141,7 +181,7 @@ fn plan(case: &Case) -> Plan {
     let incident = if !down.is_empty() {
         let (Text { en, zh }, verb) = (listed(&down), if down.len() == 1 { "is" } else { "are" });
         Text::made(format!("{en} {verb} down."), format!("{zh} 宕机。"))
-    } else if case.incident == "lag" && n > 1 {
+    } else if case.incident == Trouble::Lag && n > 1 {
         // With S2 alone behind, any R of 2 would find the save, whether or not the quorums overlap.
         let behind: Vec<u64> = (2..=n).step_by(2).collect();
         for replica in &behind {
@@ -180,6 +220,13 @@ fn plan(case: &Case) -> Plan {
 
 fn theory(case: &Case) -> Option<Theory> {
     let ([n, r, w], up) = (quorums(case.row), up(case));
+    if case.incident == Trouble::CrashAfterSave {
+        let reason = Text::new(
+            "The save is confirmed. The reload needs all replicas, and S1 is down.",
+            "保存得到了确认。读取需要全部副本，而 S1 已经宕机。",
+        );
+        return (r == n).then_some(Theory { value: 0.5, reason });
+    }
     let counts = text!(
         "Half of the requests are saves, which need {w} of the {n} replicas. The others are reloads, which need {r}. \
          Replicas that are up: {up}.",

@@ -4,6 +4,7 @@ use super::servers::{self, NORMAL_DAY, ONE_CLIENT, SAVES_SERVED, WAIT, WARM_UP};
 use super::servers::{joined, listed, times};
 use crate::i18n::{Lang, Text, say, text};
 use crate::sim::Micros;
+use crate::what_if::Trouble;
 use crate::what_if::listing::RAFT_SITES;
 use crate::what_if::{Case, Count, Incident, Plan, Question, RowName, Script, Shows, Theory, Values, set_time};
 use kit::param;
@@ -52,11 +53,11 @@ pub(super) static QUESTION: Question = Question {
     objection,
     may_read_old: |_| false,
     incidents: &[
-        Incident { id: "normal", title: NORMAL_DAY, shows: Shows::Median },
-        Incident { id: "two", title: Text::new("Two servers crash", "两台服务器崩溃"), shows: Shows::LongestWait },
+        Incident { trouble: Trouble::Normal, title: NORMAL_DAY, shows: Shows::Median },
+        Incident { trouble: Trouble::TwoDown, title: Text::new("Two servers crash", "两台服务器崩溃"), shows: Shows::LongestWait },
         // Without this column, a second site would seem to be of no use.
-        Incident { id: "smallest", title: Text::new("Smallest site fails", "最小的机房故障"), shows: Shows::LongestWait },
-        Incident { id: "largest", title: Text::new("Largest site fails", "最大的机房故障"), shows: Shows::LongestWait },
+        Incident { trouble: Trouble::SmallestSite, title: Text::new("Smallest site fails", "最小的机房故障"), shows: Shows::LongestWait },
+        Incident { trouble: Trouble::LargestSite, title: Text::new("Largest site fails", "最大的机房故障"), shows: Shows::LongestWait },
     ],
     // Each of three or five servers leads equally often.
     trials: 15,
@@ -158,9 +159,9 @@ fn crashed(case: &Case) -> Vec<u64> {
     let leader = leader(case);
     match case.incident {
         // The second is the server that the client tries next.
-        "two" => vec![leader, leader % server_count(case.row).max(1) + 1],
-        "smallest" => sites(case.row).into_iter().rev().min_by_key(Vec::len).unwrap_or_default(),
-        "largest" => largest(case.row),
+        Trouble::TwoDown => vec![leader, leader % server_count(case.row).max(1) + 1],
+        Trouble::SmallestSite => sites(case.row).into_iter().rev().min_by_key(Vec::len).unwrap_or_default(),
+        Trouble::LargestSite => largest(case.row),
         _ => Vec::new(),
     }
 }
@@ -231,8 +232,10 @@ fn caption(case: &Case) -> Text {
     }
     let Text { en, zh } = listed(&crashed);
     let incident = match case.incident {
-        "two" => Text::made(format!("{en} crash."), format!("{zh} 崩溃。")),
-        "smallest" | "largest" => Text::made(format!("The site of {en} fails."), format!("{zh} 所在的机房发生故障。")),
+        Trouble::TwoDown => Text::made(format!("{en} crash."), format!("{zh} 崩溃。")),
+        Trouble::SmallestSite | Trouble::LargestSite => {
+            Text::made(format!("The site of {en} fails."), format!("{zh} 所在的机房发生故障。"))
+        }
         _ => return leads,
     };
     let servers = server_count(case.row);
@@ -247,7 +250,7 @@ fn caption(case: &Case) -> Text {
 
 fn theory(case: &Case) -> Option<Theory> {
     let mut theory = servers::without_majority(server_count(case.row), crashed(case).len() as u64)?;
-    if case.incident != "two" {
+    if case.incident != Trouble::TwoDown {
         theory.reason = joined(&theory.reason, &THREE_SITES);
     }
     Some(theory)

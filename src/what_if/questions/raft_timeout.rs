@@ -4,6 +4,7 @@ use super::servers::{self, DELAY, NORMAL_DAY, NOTHING_FAILS, ONE_CLIENT};
 use super::servers::{SAVES_SERVED, WAIT, WARM_UP, times};
 use crate::i18n::{Lang, Text, say, text};
 use crate::sim::Micros;
+use crate::what_if::Trouble;
 use crate::what_if::listing::RAFT_TIMEOUT;
 use crate::what_if::{Case, Count, Incident, Plan, Question, RowName, Script, Shows, Values, set_time, time};
 use kit::param;
@@ -29,6 +30,12 @@ pub(super) static QUESTION: Question = Question {
         param!("run_ms", 2_000..=60_000 "ms", default: 8_000,
             label: ("Length of a run, at least", "每次运行的最短时长"),
             help: ("The same pause is a smaller share of a longer run.", "运行越长，同样的停顿所占的比例越小。")),
+        param!("stall_ms", 10..=20_000 "ms", default: 300,
+            label: ("How long the leader stalls", "领导者每次停顿的时长"),
+            help: (
+                "As with a slow disk or a garbage collection. The runs spread it from 0.6 to 1.4 times this.",
+                "例如磁盘变慢或垃圾回收。各次运行取它的 0.6 到 1.4 倍。",
+            )),
     ],
     sentence: Text::new(
         "Three Raft servers. A message takes {delay_ms}. The client tries another server after {client_timeout_ms}.",
@@ -48,22 +55,27 @@ pub(super) static QUESTION: Question = Question {
     objection,
     may_read_old: |_| false,
     incidents: &[
-        Incident { id: "normal", title: NORMAL_DAY, shows: Shows::Median },
-        Incident { id: "leader", title: Text::new("Leader crashes", "领导者崩溃"), shows: Shows::LongestWait },
+        Incident { trouble: Trouble::Normal, title: NORMAL_DAY, shows: Shows::Median },
+        Incident { trouble: Trouble::LeaderCrash, title: Text::new("Leader crashes", "领导者崩溃"), shows: Shows::LongestWait },
         Incident {
-            id: "slow",
+            trouble: Trouble::Slow,
             title: Text::new("Slow network: {slow_ms} a message", "网络变慢：每条消息 {slow_ms}"),
             shows: Shows::LongestWait,
         },
         Incident {
-            id: "follower",
+            trouble: Trouble::FollowerAway,
             title: Text::new("A follower keeps dropping out for about {away_ms}", "跟随者反复断开，每次约 {away_ms}"),
+            shows: Shows::LongestWait,
+        },
+        Incident {
+            trouble: Trouble::LeaderStall,
+            title: Text::new("Leader stalls for about {stall_ms}", "领导者停顿约 {stall_ms}"),
             shows: Shows::LongestWait,
         },
     ],
     trials: 15,
     plan,
-    count: Count::Requests,
+    count: Count::RequestsAndElections,
     theory: |_| None,
     is_ranked: true,
     assumptions: &[
@@ -78,6 +90,11 @@ pub(super) static QUESTION: Question = Question {
             "平常，消息的耗时是平均值的一半到一倍半。网络变慢时，在平常的耗时之上再加一段指数分布的延迟，客户端的消息也是如此。",
         ),
         ONE_CLIENT,
+        Text::new(
+            "Each time that a server asks for votes counts as a needless election, unless a leader has crashed. A pre-vote \
+             does not count.",
+            "只要没有领导者崩溃，服务器每请求一轮投票都算一次多余的选举。预投票不算。",
+        ),
         Text::new(
             "A run counts 12 to 24 saves, and the first is due just as the incident begins.",
             "每次运行统计 12 到 24 次保存，第一次恰好在事故开始时产生。",
@@ -112,11 +129,14 @@ fn objection(numbers: &Values, _: &Values) -> Option<Text> {
 fn pace(case: &Case) -> (Micros, u64) {
     let Case { numbers, incident, .. } = case;
     let mut length = numbers.ms("run_ms");
-    if *incident == "follower" {
+    if *incident == Trouble::FollowerAway {
         length = length.max(times(3, numbers.ms("away_ms")));
     }
+    if *incident == Trouble::LeaderStall {
+        length = length.max(times(3, numbers.ms("stall_ms")));
+    }
     let mut period = servers::period_min(numbers.ms("delay_ms")).max(Micros(length.0.div_ceil(SAVES_MAX)));
-    if *incident == "slow" {
+    if *incident == Trouble::Slow {
         // Still longer than a save, with less to spare: a short timeout costs many steps in a long run.
         period = period.max(times(7, numbers.ms("slow_ms")));
     }
@@ -134,12 +154,12 @@ fn plan(case: &Case) -> Plan {
     let first = case.turn(SERVERS);
     servers::elect(&mut script, first);
     let caption = match case.incident {
-        "leader" => {
+        Trouble::LeaderCrash => {
             // A plain `crash leader` is refused where the timeout is too short for anybody to lead.
             script.add(Micros::ZERO, format!("every {}us x1: crash leader", from.0));
             Text::new("The leader crashes, if there is one.", "领导者（如果有）崩溃。")
         }
-        "slow" => {
+        Trouble::Slow => {
             let extra_ms = numbers.number("slow_ms").saturating_sub(delay_ms);
             script.add(from, format!("latency all exponential {delay_ms}ms {extra_ms}ms"));
             let slow = set_time(numbers.get("slow_ms"));
@@ -148,7 +168,7 @@ fn plan(case: &Case) -> Plan {
                 "没有服务器故障，但消息的平均耗时变为 {slow}。"
             )
         }
-        "follower" => {
+        Trouble::FollowerAway => {
             let follower = first % SERVERS + 1;
             let usual = numbers.ms("away_ms");
             let away = case.spread(Micros(usual.0 * 6 / 10), Micros(usual.0 * 14 / 10));
@@ -158,6 +178,13 @@ fn plan(case: &Case) -> Plan {
                 "S{follower} is cut off from the other servers for {away} at a time, and is back for half as long.",
                 "S{follower} 与其他服务器反复断开，每次 {away}，其间恢复连接的时间是它的一半。"
             )
+        }
+        Trouble::LeaderStall => {
+            let usual = numbers.ms("stall_ms");
+            let stall = case.spread(Micros(usual.0 / 2), Micros(usual.0 * 3 / 2));
+            script.add(Micros::ZERO, format!("every {}us x1 undo {}us: pause leader", from.0, stall.0));
+            let stall = time(stall);
+            text!("The leader stalls for {stall}, and then goes on.", "领导者停顿 {stall}，随后继续运行。")
         }
         _ => NOTHING_FAILS,
     };

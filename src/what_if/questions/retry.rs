@@ -3,6 +3,7 @@
 use crate::i18n::{Lang, Text, say, text};
 use crate::protocols::retry::{OPS_MAX, SERVICE};
 use crate::sim::Micros;
+use crate::what_if::Trouble;
 use crate::what_if::listing::RETRY;
 use crate::what_if::units::both;
 use crate::what_if::{Case, Clients, Count, Incident, Plan, Question, RowName, Script, Shows, Theory, Values};
@@ -45,6 +46,9 @@ pub(super) static QUESTION: Question = Question {
         param!("workers", 1..=64, default: 8,
             label: ("Workers", "工作线程数"),
             help: ("So many calls are served at once.", "同时处理这么多个调用。")),
+        param!("refusal", 0..=100 "%", default: 20,
+            label: ("Cost of refusing a call", "拒绝一次调用的开销"),
+            help: ("As a share of the time of a call.", "占一次调用耗时的比例。")),
     ],
     sentence: Text::new(
         "A call takes {call_ms}, and 1 in 20 takes {slow_ms}. The service is {busy} busy, and queues {queue} calls.",
@@ -67,16 +71,28 @@ pub(super) static QUESTION: Question = Question {
                 "A client stops retrying while its failures exceed this share of its successes. 0 is no limit.",
                 "失败数超过成功数的这个比例时，客户端停止重试。0 表示不限。",
             )),
+        param!("hedge_ms", 0..=30_000 "ms", default: 0,
+            label: ("Hedge after", "对冲请求延时"),
+            help: (
+                "A client sends a second copy without waiting for the timeout. It counts as an attempt. 0 is never.",
+                "客户端不等超时就再发一份，算作一次尝试。0 表示从不。",
+            )),
+        param!("breaker", flag, default: 0,
+            label: ("Circuit breaker", "断路器"),
+            help: (
+                "If half of a client’s last ten calls have failed, its requests fail at once for 2 s.",
+                "某个客户端最近十次调用中有一半失败时，它的请求在 2 秒内直接失败。",
+            )),
     ],
-    rows: &["1000,1", "300,3,200", "300,3,1000", "1000,3,200"],
+    rows: &["1000,1", "300,3,200", "300,3,1000", "1000,3,200", "1000,3,200,10"],
     name,
     objection,
     may_read_old: |_| false,
     incidents: &[
-        Incident { id: "normal", title: Text::new("Normal day", "平常"), shows: Shows::Slow },
-        Incident { id: "loss", title: Text::new("{loss} of messages lost", "丢失 {loss} 的消息"), shows: Shows::Slow },
+        Incident { trouble: Trouble::Normal, title: Text::new("Normal day", "平常"), shows: Shows::Slow },
+        Incident { trouble: Trouble::Loss, title: Text::new("{loss} of messages lost", "丢失 {loss} 的消息"), shows: Shows::Slow },
         Incident {
-            id: "freeze",
+            trouble: Trouble::Freeze,
             title: Text::new("Service freezes for about {freeze_ms}", "服务卡顿约 {freeze_ms}"),
             shows: Shows::Slow,
         },
@@ -94,13 +110,13 @@ pub(super) static QUESTION: Question = Question {
         ),
         Text::new(
             "The service finishes every call that it has queued, even if the client has given up. While it is frozen, \
-             calls wait for it.",
-            "服务会处理完队列里的每个调用，即使客户端已经放弃。服务卡顿期间，调用会一直等着。",
+             calls wait for it. Refusing a call takes some of its workers’ time too.",
+            "服务会处理完队列里的每个调用，即使客户端已经放弃。服务卡顿期间，调用会一直等着。拒绝调用也会占用工作线程的一些时间。",
         ),
         Text::new(
             "A client accepts a late answer to an earlier attempt, and stops trying when its user stops waiting. Waits \
-             have full jitter. There is no circuit breaker and no fallback. Idempotency keys make retries safe.",
-            "客户端会接受之前某次尝试迟到的答复；用户不再等待时，它就停止尝试。等待时间带完全抖动。没有断路器，也没有降级。幂等键保证重试是安全的。",
+             have full jitter. There is no fallback. Idempotency keys make retries safe.",
+            "客户端会接受之前某次尝试迟到的答复；用户不再等待时，它就停止尝试。等待时间带完全抖动。没有降级。幂等键保证重试是安全的。",
         ),
         Text::new(
             "If a row has a retry budget, it is gRPC’s. Each client has a reserve of five failures before it applies.",
@@ -117,7 +133,7 @@ pub(super) static QUESTION: Question = Question {
 
 fn name(row: &Values, lang: Lang) -> RowName {
     let (timeout, backoff) = (set_time(row.get("timeout_ms")), set_time(row.get("backoff_ms")));
-    let detail = match (row.get("attempts"), row.get("budget")) {
+    let mut detail = match (row.get("attempts"), row.get("budget")) {
         (1, _) => say!(lang, "no retry", "不重试"),
         (attempts, 0) => say!(lang, "{attempts} attempts, backoff {backoff}", "尝试 {attempts} 次，退避 {backoff}"),
         (attempts, budget) => say!(
@@ -126,6 +142,12 @@ fn name(row: &Values, lang: Lang) -> RowName {
             "尝试 {attempts} 次，退避 {backoff}，预算 {budget}%"
         ),
     };
+    if row.get("hedge_ms") > 0 {
+        detail += &say!(lang, ", hedge after {}", "，{} 后对冲", set_time(row.get("hedge_ms")));
+    }
+    if row.get("breaker") > 0 {
+        detail += lang.pick(", breaker", "，有断路器");
+    }
     RowName {
         title: say!(lang, "Timeout {timeout}", "超时 {timeout}"),
         phrase: say!(lang, "a timeout of {timeout}, with {detail}", "超时 {timeout}，{detail}"),
@@ -133,7 +155,14 @@ fn name(row: &Values, lang: Lang) -> RowName {
     }
 }
 
-fn objection(numbers: &Values, _: &Values) -> Option<Text> {
+fn objection(numbers: &Values, row: &Values) -> Option<Text> {
+    let hedge_ms = row.get("hedge_ms");
+    if hedge_ms > 0 && (row.get("attempts") == 1 || hedge_ms >= row.get("timeout_ms")) {
+        return Some(Text::new(
+            "A hedge needs a second attempt, and must come before the timeout.",
+            "对冲请求需要第二次尝试，而且必须早于超时。",
+        ));
+    }
     if numbers.get("slow_ms") < numbers.get("call_ms") {
         return Some(Text::new("A slow call cannot be faster than a usual one.", "慢调用不能比平常的调用还快。"));
     }
@@ -191,11 +220,13 @@ fn settings(case: &Case, traffic: &Traffic) -> String {
     let [workers, queue, call_ms, slow_ms, wait_ms] =
         ["workers", "queue", "call_ms", "slow_ms", "wait_ms"].map(|key| numbers.number(key));
     let [timeout_ms, attempts, backoff_ms] = ["timeout_ms", "attempts", "backoff_ms"].map(|key| row.number(key));
+    let (hedge_ms, refusal) = (row.get("hedge_ms"), numbers.get("refusal"));
+    let breaker = if row.get("breaker") > 0 { "count" } else { "none" };
     let (clients, tail_ms) = (traffic.settings(lifetime(case)), slow_ms.saturating_sub(call_ms));
     format!(
         "{clients} workers={workers} queue={queue} service_ms={call_ms} tail_percent={TAIL_PERCENT} tail_ms={tail_ms} \
          latency_ms=1 deadline_ms={wait_ms} timeout_ms={timeout_ms} attempts={attempts} base_ms={backoff_ms} \
-         cap_ms={BACKOFF_MAX_MS} {budget} breaker=none backup=off cache=off"
+         cap_ms={BACKOFF_MAX_MS} {budget} hedge_ms={hedge_ms} breaker={breaker} refuse_percent={refusal} backup=off cache=off"
     )
 }
 
@@ -207,12 +238,12 @@ fn plan(case: &Case) -> Plan {
     let mut window = Micros(REQUESTS * traffic.gap.0);
     let mut script = Script::default();
     let incident = match case.incident {
-        "loss" => {
+        Trouble::Loss => {
             let loss = case.numbers.get("loss");
             script.add(settled, format!("loss all {loss}%"));
             text!("The network loses {loss} % of all messages.", "网络丢失 {loss}% 的消息。")
         }
-        "freeze" => {
+        Trouble::Freeze => {
             let freeze = case.numbers.ms("freeze_ms");
             let length = case.spread(Micros(freeze.0 / 2), Micros(freeze.0 * 3 / 2));
             script.add(from, "pause S");
@@ -241,13 +272,14 @@ fn plan(case: &Case) -> Plan {
     }
 }
 
-/// Under loss, 1 − pⁿ. There is none where something other than loss decides: a budget, a timeout shorter than a
-/// call, or retries that overload the service.
+/// Under loss, 1 − pⁿ. There is none where something other than loss decides: a budget, a hedge, a breaker, a timeout
+/// shorter than a call, or retries that overload the service.
 fn theory(case: &Case) -> Option<Theory> {
     let Case { numbers, row, incident, .. } = case;
     let [call_ms, wait_ms, busy, loss] = ["call_ms", "wait_ms", "busy", "loss"].map(|key| numbers.number(key));
     let timeout_ms = row.number("timeout_ms");
-    if *incident != "loss" || row.get("budget") > 0 || call_ms >= timeout_ms.min(wait_ms) {
+    let is_plain = ["budget", "hedge_ms", "breaker"].iter().all(|key| row.get(key) == 0);
+    if *incident != Trouble::Loss || !is_plain || call_ms >= timeout_ms.min(wait_ms) {
         return None;
     }
     let attempts = row.number("attempts").min((wait_ms - call_ms).div_ceil(timeout_ms));

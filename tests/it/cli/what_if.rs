@@ -20,7 +20,10 @@ fn printed(args: &[&str]) -> String {
 fn the_list_says_what_each_question_takes() {
     let list = printed(&[]);
     assert!(list.starts_with("retry  Which retry policy?\n    --param call_ms=80  (5 to 5000 ms)"), "{list}");
-    assert!(list.contains("\n    --row timeout_ms,attempts,backoff_ms,budget\n        timeout_ms=1000"), "{list}");
+    assert!(
+        list.contains("\n    --row timeout_ms,attempts,backoff_ms,budget,hedge_ms,breaker\n        timeout_ms=1000"),
+        "{list}"
+    );
     let (listed, _) = json(&["what-if"]);
     assert_eq!(listed["questions"].as_array().map(Vec::len), Some(QUESTIONS.len()));
     assert_eq!(listed["questions"][0]["settings"][1]["key"], "attempts");
@@ -99,7 +102,10 @@ fn bad_input_is_named_and_never_replaced() {
     check("#/what-if/retry?queue=9999", "(queue) takes a whole number from 0 to 500, and not “9999”");
     check("retry --param qeue=20", "did you mean `queue`?");
     check("retry --param queue=-1", "`queue` cannot be `-1`");
-    check("retry --param attempts=2", "write the rows as `--row timeout_ms,attempts,backoff_ms,budget`");
+    check(
+        "retry --param attempts=2",
+        "write the rows as `--row timeout_ms,attempts,backoff_ms,budget,hedge_ms,breaker`",
+    );
     check("retry --row 300,many", "(attempts) takes a whole number");
     check(&format!("retry{}", " --row 300".repeat(7)), "at most 6 rows");
     check("--csv", "QUESTION");

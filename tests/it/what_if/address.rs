@@ -66,9 +66,9 @@ fn what_is_wrong_is_named_with_what_is_shown_instead() {
     check("quue=20", "no number “quue”");
     check("row=300,11", "(attempts) takes a whole number from 1 to 10, and not “11”. That row is left out.");
     check("row=1,000,3", "(timeout_ms) takes");
-    check("row=300,3,200,0,1", "A row is written as timeout_ms,attempts,backoff_ms,budget.");
+    check("row=300,3,200,0,0,on,1", "A row is written as timeout_ms,attempts,backoff_ms,budget,hedge_ms,breaker.");
     check("seed=-1", "and not “-1”");
-    check("cell=5.1", "no cell “5.1”");
+    check("cell=6.1", "no cell “6.1”");
     let crowded = read(&"row=300&".repeat(7));
     assert_eq!((crowded.table.rows.len(), crowded.complaints.len()), (6, 1));
 }

@@ -5,7 +5,12 @@ use netsplit::i18n::Lang;
 use netsplit::what_if::{Fate, Results, Safest};
 
 fn loses_a_write(results: &Results, row: usize) -> bool {
-    results.table().question.incidents.iter().any(|incident| figures(results, row, incident.id).count(Fate::Lost) > 0)
+    results
+        .table()
+        .question
+        .incidents
+        .iter()
+        .any(|incident| figures(results, row, incident.trouble.id()).count(Fate::Lost) > 0)
 }
 
 #[test]

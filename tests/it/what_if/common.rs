@@ -30,7 +30,7 @@ pub fn results(address: &str) -> Results {
 
 /// The cell of a row under the incident with this id.
 pub fn place(table: &Table, row: usize, incident: &str) -> Place {
-    let column = table.question.incidents.iter().position(|column| column.id == incident);
+    let column = table.question.incidents.iter().position(|column| column.trouble.id() == incident);
     Place { row, incident: column.expect("a test names an incident of its question") }
 }
 
@@ -63,7 +63,7 @@ pub fn assert_agrees_with_theory(results: &Results, tolerance: f64) {
     let theories: Vec<_> = table.places().filter_map(|place| Some((place, table.theory(place)?.value))).collect();
     assert!(!theories.is_empty(), "{} has no theory", table.hash(None));
     for (place, expected) in theories {
-        let figures = figures(results, place.row, table.question.incidents[place.incident].id);
+        let figures = figures(results, place.row, table.question.incidents[place.incident].trouble.id());
         let found = figures.keys.map_or_else(|| figures.share(Fate::Served), |ratio| ratio.value());
         let is_exact = figures.keys.is_none() && (expected == 0.0 || expected == 1.0);
         let tolerance = if is_exact { 0.0 } else { tolerance };

@@ -33,7 +33,11 @@ fn made_up_at(query: &str, freeze: impl Fn(usize, usize) -> Vec<Request>) -> Res
     let mut results = Results::new(table(&format!("retry?{query}")));
     for (place, number) in results.wanted() {
         let each = if place.incident == 2 { freeze(place.row, number.into()) } else { serving(1000) };
-        results.take(place, number, Ok(trial(number, Counted::Requests { each, messages: 9, calls: Some(1) })));
+        results.take(
+            place,
+            number,
+            Ok(trial(number, Counted::Requests { each, messages: 9, calls: Some(1), elections: None })),
+        );
     }
     results
 }
@@ -92,7 +96,7 @@ fn a_99th_percentile_needs_a_thousand_requests_and_99_percent_served() {
 fn a_longest_wait_is_shown_only_if_no_request_failed() {
     let small_line = |served| {
         let mut results = Results::new(table("raft-sites"));
-        let counted = Counted::Requests { each: serving(served), messages: 9, calls: None };
+        let counted = Counted::Requests { each: serving(served), messages: 9, calls: None, elections: None };
         results.take(place(results.table(), 0, "two"), 0, Ok(trial(0, counted)));
         face(&results, 0, "two").small.unwrap()
     };
@@ -171,7 +175,7 @@ fn far_more_calls_count_as_worse() {
         let mut results = Results::new(table("retry?row=1000,1&row=2000,1"));
         for (place, number) in results.wanted() {
             let (served, calls) = if (place.row, place.incident) == (0, 2) { (1000, calls) } else { (900, 1000) };
-            let counted = Counted::Requests { each: serving(served), messages: 9, calls: Some(calls) };
+            let counted = Counted::Requests { each: serving(served), messages: 9, calls: Some(calls), elections: None };
             results.take(place, number, Ok(trial(number, counted)));
         }
         results

@@ -25,12 +25,10 @@ fn replayed(trial: &Trial) -> Box<Session> {
 /// A tolerance is three standard errors of five rings, or of 10,000 keys where the ring does not matter.
 #[test]
 fn the_default_table_agrees_with_theory_under_any_seeds() {
-    let harmonic_8 = 761.0 / 280.0;
     let expected = [
         (MODULO, "normal", 1.0, 0.08),
-        (ONE_POINT, "normal", harmonic_8, 1.0),
         (RENDEZVOUS, "normal", 1.0, 0.08),
-        (MODULO, "join", 8.0 / 9.0, 0.01),
+        (MODULO, "join", 7.0 / 9.0, 0.01),
         (ONE_POINT, "join", 1.0 / 9.0, 0.13),
         (SOME_POINTS, "join", 1.0 / 9.0, 0.036),
         (MANY_POINTS, "join", 1.0 / 9.0, 0.01),
@@ -58,7 +56,12 @@ fn the_default_table_agrees_with_theory_under_any_seeds() {
 /// The lengths of the arcs need no keys, so they check the count independently.
 #[test]
 fn each_figure_is_that_of_the_ring_in_its_link() {
-    let results = results("hashing");
+    let results = results("hashing?copies=1&row=modulo&row=ring,1");
+    let harmonic_8 = 761.0 / 280.0;
+    let theory = results.table().theory(place(results.table(), ONE_POINT, "normal")).unwrap();
+    assert!(
+        (theory.value - harmonic_8).abs() < 1e-9 && (ratio(&results, ONE_POINT, "normal") - harmonic_8).abs() <= 1.0
+    );
     for incident in ["normal", "join"] {
         let mut seen = Vec::new();
         for trial in &results.cell(place(results.table(), ONE_POINT, incident)).trials {
@@ -110,4 +113,13 @@ fn the_run_of_a_failure_loses_a_key_exactly_if_some_choice_does() {
 fn more_failures_than_copies_are_fatal_if_they_include_neighbours() {
     let results = results("hashing?nodes=6&failed=3&row=modulo");
     assert!((ratio(&results, 0, "failure") - 18.0 / 20.0).abs() < 1e-9);
+}
+
+#[test]
+fn every_copy_is_counted() {
+    let all = results("hashing?nodes=3&copies=3&row=ring,1");
+    assert_eq!(ratio(&all, 0, "normal"), 1.0);
+    let [one, three] =
+        [1, 3].map(|copies| ratio(&results(&format!("hashing?copies={copies}&row=ring,1")), 0, "normal"));
+    assert!(three > 1.2 && three < 0.75 * one, "three arcs together vary less than one: {one}, {three}");
 }

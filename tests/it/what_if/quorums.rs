@@ -69,3 +69,11 @@ fn a_quorum_of_more_than_n_is_refused_and_not_cut_down() {
         assert!(reason.0.en.contains("more than N, which is 2"), "{reason:?}");
     }
 }
+
+#[test]
+fn a_crash_after_a_save_loses_it_exactly_if_one_copy_confirmed_it() {
+    let results = results("quorums?row=3,1,1&row=5,3,1&row=3,1,2&row=3,2,2&row=3,1,3&row=5,3,3");
+    let count = |fate| [0, 1, 2, 3, 4, 5].map(|row| figures(&results, row, "crash").count(fate));
+    assert_eq!(count(Fate::Lost), [5, 5, 0, 0, 0, 0]);
+    assert_eq!(count(Fate::Served), [5, 5, 5, 10, 10, 10]);
+}

@@ -41,3 +41,13 @@ fn a_timeout_shorter_than_a_round_trip_elects_nobody() {
     let median_ms = figures(&results, 1, "normal").median().unwrap().as_ms();
     assert!((340..=420).contains(&median_ms), "four messages, and no queue: {median_ms} ms");
 }
+
+/// The stalls last from 160 to 440 ms. A follower waits one to two timeouts from the last heartbeat.
+#[test]
+fn a_stall_deposes_the_leader_under_a_short_timeout() {
+    let results = results("raft-timeout?delay_ms=1&slow_ms=10&row=50,off&row=2000,on");
+    let elections = |row, incident| figures(&results, row, incident).elections;
+    assert!(elections(0, "stall") >= Some(15));
+    assert_eq!([elections(1, "stall"), elections(1, "normal"), elections(1, "leader")], [Some(0), Some(0), None]);
+    assert!(!safest_rows(&results).contains(&0));
+}

@@ -26,10 +26,12 @@ fn an_address_opens_the_same_numbers_rows_and_cell() {
         let reading = Table::read(question(id).expect(line), query);
         let (table, cell) = (reading.table, reading.cell.expect(line));
         assert_eq!(reading.complaints, [], "{line}");
-        let opened = [cell.row.to_string(), table.question.incidents[cell.incident].id.into(), table.seed.to_string()];
+        let opened =
+            [cell.row.to_string(), table.question.incidents[cell.incident].trouble.id().into(), table.seed.to_string()];
         assert_eq!(opened, [row, incident, seed], "{line}");
         assert!(begins_with(&table.numbers, numbers), "{line}");
-        assert_eq!(table.rows.len(), rows.len(), "{line}");
+        let has_default_rows = !query.contains("row=");
+        assert!(table.rows.len() == rows.len() || has_default_rows && table.rows.len() > rows.len(), "{line}");
         assert!(table.rows.iter().zip(rows).all(|(present, released)| begins_with(present, released)), "{line}");
     }
 }

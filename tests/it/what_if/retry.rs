@@ -16,7 +16,7 @@ fn a_short_timeout_with_retries_is_best_under_loss_and_stays_overloaded_after_a_
     assert!([0, 2, 3].iter().all(|row| served(&results, 1, "loss") > served(&results, *row, "loss")));
     assert_eq!(face(&results, 1, "freeze").small.unwrap(), "stays overloaded");
     assert!(figures(&results, 1, "freeze").load().unwrap() > 2.5);
-    assert_eq!(safest_rows(&results), [3]);
+    assert_eq!(safest_rows(&results), [3, 4]);
 }
 
 #[test]
@@ -71,4 +71,22 @@ fn theory_counts_only_attempts_that_fit_and_is_silent_where_loss_does_not_decide
     };
     assert_eq!(["row=1000,1", "row=1000,10", "row=300,3"].map(theory), [Some(9025.0), Some(9905.0), Some(9991.0)]);
     assert_eq!(["row=50,3", "row=300,3,200,10", "row=300,3&busy=90&loss=30"].map(theory), [None; 3]);
+}
+
+#[test]
+fn ten_attempts_win_only_if_refusals_are_free_and_are_not_named_even_then() {
+    let address = "retry?call_ms=10&slow_ms=50&queue=100&workers=16&row=200,10,20&row=200,3,100,10";
+    let (costly, free) = (results(address), results(&format!("{address}&refusal=0")));
+    assert!(served(&costly, 0, "freeze") < served(&costly, 1, "freeze"));
+    assert!(served(&free, 0, "freeze") > served(&free, 1, "freeze"));
+    assert!(!safest_rows(&costly).contains(&0) && !safest_rows(&free).contains(&0));
+}
+
+#[test]
+fn a_hedge_trades_calls_for_a_shorter_tail_and_a_breaker_ends_a_storm() {
+    let results = results("retry?row=1000,3&row=1000,3,200,0,150&row=300,3,200,0,0,on&busy=40");
+    let [plain, hedged] = [0, 1].map(|row| figures(&results, row, "normal"));
+    assert!(hedged.slow() < plain.slow() && hedged.load() > plain.load());
+    assert_eq!(face(&results, 0, "normal").cost.unwrap(), "1.0 calls per request");
+    assert!(!one_trial(&table("retry?row=300,3,200,0,0,on"), "freeze").ends_overloaded());
 }

@@ -194,6 +194,8 @@ pub struct Retry {
     pub tail_percent: u32,
     /// The mean extra time of such a call. Each takes between half and one and a half times this.
     pub tail: Micros,
+    /// The workers' time that it takes to turn a call away.
+    pub refusal_time: Micros,
     /// How many calls the service works on at a time.
     pub workers: u16,
     /// How many calls may wait for a worker.
@@ -242,6 +244,7 @@ impl Retry {
             service_time: Micros::from_ms(20),
             tail_percent: 0,
             tail: Micros::ZERO,
+            refusal_time: Micros::ZERO,
             workers: 2,
             queue_max: 20,
             keep_keys_for: Micros::from_s(86_400),
@@ -262,9 +265,9 @@ impl Retry {
         id >= FIRST_CLIENT
     }
 
-    /// Whether some calls take longer than others.
-    pub fn has_tail(&self) -> bool {
-        self.tail_percent > 0 && self.tail > Micros::ZERO
+    /// Whether a call can take longer than usual, by chance or because others were refused.
+    pub fn has_slow_calls(&self) -> bool {
+        (self.tail_percent > 0 && self.tail > Micros::ZERO) || self.refusal_time > Micros::ZERO
     }
 
     /// The mean time for which a call keeps a worker busy, including the tail.

@@ -20,6 +20,7 @@ impl Retry {
             workers: vec![None; usize::from(self.workers.max(1))],
             queue: Vec::new(),
             shed: 0,
+            owed: Micros::ZERO,
             finished: 0,
             duplicates: 0,
         }
@@ -35,6 +36,7 @@ impl Retry {
             service.queue.push(job);
         } else {
             service.shed += 1;
+            service.owed += self.refusal_time;
             cx.note(Note::Shed { id: call.id });
             let retry_after = self.retry_after_value(cx);
             let busy = answer(call.id, call.attempt, Answer::Busy { retry_after });
@@ -57,7 +59,10 @@ impl Retry {
     fn start(&self, service: &mut Service, worker: usize, job: Job, cx: &mut Cx<Self>) {
         if let (Some(slot), Ok(number)) = (service.workers.get_mut(worker), u16::try_from(worker)) {
             *slot = Some(job);
-            let extra = self.draw_tail(cx);
+            // A refusal leaves at once, and the workers share its cost as they begin their next calls.
+            let share = Micros(service.owed.0.div_ceil(service.workers.len() as u64));
+            service.owed = service.owed - share;
+            let extra = self.draw_tail(cx) + share;
             cx.arm(Timer::Work(number), self.service_time + extra);
         }
     }

@@ -83,6 +83,8 @@ pub struct Service {
     pub queue: Vec<Job>,
     /// How many calls were turned away.
     pub shed: u64,
+    /// The time of refusals that the workers have not yet spent.
+    pub owed: Micros,
     /// How many calls its workers finished.
     pub finished: u64,
     /// How many of these had been charged before.

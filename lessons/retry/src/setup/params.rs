@@ -6,7 +6,7 @@ use kit::session::Param;
 
 /// The lesson's parameters.
 #[rustfmt::skip]
-pub static PARAMS: [Param; 33] = [
+pub static PARAMS: [Param; 34] = [
     param!("clients", 1..=200, default: 1,
         label: ("Clients", "客户端数"),
         help: ("One is easiest to follow; many can cause a storm.", "一个最容易看懂；多了会形成风暴。")),
@@ -145,4 +145,7 @@ pub static PARAMS: [Param; 33] = [
     param!("tail_ms", 0..=60_000 "ms", default: 0,
         label: ("Extra time of those calls, mean", "这些调用的平均额外耗时"),
         help: ("The worker stays busy for ½ to 1½ times this.", "工作线程被多占用其一半到一倍半的时间。")),
+    param!("refuse_percent", 0..=100 "%", default: 0,
+        label: ("Cost of refusing a call", "拒绝一次调用的开销"),
+        help: ("As a share of the time per call. Later calls take that much longer.", "占处理一次调用所需时间的比例，由随后的调用分摊。")),
 ];

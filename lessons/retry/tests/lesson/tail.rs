@@ -1,4 +1,4 @@
-//! The slow tail: the settings `tail_percent` and `tail_ms`.
+//! Calls that take longer: the settings `tail_percent`, `tail_ms` and `refuse_percent`.
 
 use engine::sim::{Micros, What};
 use kit::{Setting, given};
@@ -46,4 +46,17 @@ fn a_tail_of_no_calls_changes_nothing() {
 fn the_properties_hold_when_some_calls_outlast_their_timeout() {
     holds_in(&ENTRY, given!["clients" = 3, "ask_every_ms" = 300, "tail_percent" = 5, "tail_ms" = 400], 20);
     holds_in(&ENTRY, given!["tail_percent" = 100, "tail_ms" = 150], 20);
+}
+
+/// With 50 calls a second, of which s are served: 40 s + 8 (50 − s) = 1,000 ms, so s is 18.75.
+#[test]
+fn refusing_calls_takes_time_from_serving_them() {
+    let served = |settings: &[Setting]| {
+        let played = played::<This>(settings, 1, "60s end");
+        played.records.iter().filter(|it| matches!(it.what, What::Fired { timer: Timer::Work(_), .. })).count()
+    };
+    assert!((1_480..=1_500).contains(&served(given![NEVER_IDLE; "queue" = 2])));
+    let costly = served(given![NEVER_IDLE; "queue" = 2, "refuse_percent" = 20]);
+    assert!((1_075..=1_175).contains(&costly), "{costly}");
+    holds_in(&ENTRY, given![NEVER_IDLE; "queue" = 2, "refuse_percent" = 20], 5);
 }

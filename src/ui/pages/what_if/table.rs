@@ -109,6 +109,7 @@ fn cell(view: &View, place: Place) -> Html {
                 <span class="unseen">{ words }</span>
                 <span class="what-if__large">{ sign }<strong>{ face.map(|face| unbroken(&face.large)) }</strong></span>
                 { " " }<small>{ face.and_then(|face| face.small.as_deref().map(unbroken)) }</small>
+                { " " }<small class="what-if__cost">{ face.and_then(|face| face.cost.as_deref()) }</small>
             </button>
         </td>
     }

@@ -162,7 +162,7 @@ fn call(operation: &Operation, is_for_knossos: bool) -> Call<'_> {
         (_, Some(Returned::Value(None))) => (End::Ok, NIL.to_owned()),
         (_, Some(Returned::Value(Some(value)))) => (End::Ok, value.to_string()),
         // No client wrote this text as a value, so a checker rejects the read.
-        (Outcome::Answered(reply), Some(Returned::Conflict)) => (End::Ok, quoted(reply)),
+        (Outcome::Answered(reply), Some(Returned::Conflict(_))) => (End::Ok, quoted(reply)),
         (Outcome::Answered(reply), None) => match function {
             "cas" if is_reply(reply, Reply::Swapped(false)) => match is_for_knossos {
                 true => (End::Fail, asked.clone()),

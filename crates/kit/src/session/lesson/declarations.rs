@@ -309,8 +309,8 @@ pub enum Returned {
     Failed,
     /// The read found this value, or an empty register.
     Value(Option<u64>),
-    /// The read found several values. No sequential order explains that result.
-    Conflict,
+    /// The read found several values, of which this is the greatest. No sequential order explains that result.
+    Conflict(u64),
 }
 
 /// A card's offer of *Replay without …*. Its text is in the lesson's prose under `without.<card>`.
