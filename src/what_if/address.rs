@@ -158,7 +158,7 @@ impl Table {
     }
 
     fn read_cell(&self, word: &str) -> Result<Place, Complaint> {
-        self.places().find(|place| cell_text(*place) == word).ok_or_else(|| Complaint {
+        self.places().chain(self.points()).find(|place| self.cell_name(*place) == word).ok_or_else(|| Complaint {
             wrong: text!("The table has no cell “{word}”.", "表中没有“{word}”这一格。"),
             instead: Text::new("No run is played.", "因此不播放任何运行。"),
         })
@@ -175,12 +175,16 @@ impl Table {
         if self.seed != FIRST_SEED {
             pairs.push(format!("seed={}", self.seed));
         }
-        pairs.extend(cell.map(|place| format!("cell={}", cell_text(place))));
+        pairs.extend(cell.map(|place| format!("cell={}", self.cell_name(place))));
         let separator = if pairs.is_empty() { "" } else { "?" };
         format!("{}{separator}{}", self.question.listed.hash(), pairs.join("&"))
     }
-}
 
-fn cell_text(place: Place) -> String {
-    format!("{}.{}", place.row + 1, place.incident + 1)
+    /// A cell as an address names it: `2.3`, or `2.3@1500` for another size of that incident.
+    pub fn cell_name(&self, place: Place) -> String {
+        match self.swept_column().zip(self.size_at(place)) {
+            Some((column, ms)) => format!("{}.{}@{ms}", place.row + 1, column + 1),
+            None => format!("{}.{}", place.row + 1, place.incident + 1),
+        }
+    }
 }

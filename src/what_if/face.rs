@@ -66,7 +66,7 @@ impl Results {
             });
         }
         cell.trials.first()?;
-        let shows = self.table().question.incidents[place.incident].shows;
+        let shows = self.table().incident(place).shows;
         let pooled = Figures::of(&cell.trials);
         let each: Vec<Figures> = cell.trials.iter().map(|trial| Figures::of([trial])).collect();
         if let Some(keys) = pooled.keys {
@@ -106,7 +106,7 @@ impl Results {
     /// All figures of one trial, beside those of its cell.
     pub fn details(&self, place: Place, trial: &Trial, lang: Lang) -> Vec<Detail> {
         let (own, pooled) = (Figures::of([trial]), Figures::of(&self.cell(place).trials));
-        let incident = &self.table().question.incidents[place.incident];
+        let incident = self.table().incident(place);
         let mut details = Vec::new();
         let mut add = |label: String, value: &dyn Fn(&Figures) -> Option<String>| {
             if let (None, None) = (value(&own), value(&pooled)) {
@@ -154,7 +154,7 @@ impl Results {
     /// What theory expects of a cell, as a sentence.
     pub fn theory_sentence(&self, place: Place, lang: Lang) -> Option<String> {
         let theory = self.table().theory(place)?;
-        let value = ratio(theory.value, self.table().question.incidents[place.incident].shows, lang);
+        let value = ratio(theory.value, self.table().incident(place).shows, lang);
         let reason = theory.reason.get(lang);
         Some(say!(lang, "Theory gives {value}. {reason}", "理论值是 {value}。{reason}"))
     }

@@ -2,6 +2,7 @@
 
 use super::listing::Listed;
 use super::plan::Plan;
+use super::sweep::Sweep;
 use super::trial::Ratio;
 use super::trouble::Trouble;
 use crate::i18n::{Lang, Text};
@@ -33,6 +34,8 @@ pub struct Question {
     pub may_read_old: fn(&Values) -> bool,
     /// The columns.
     pub incidents: &'static [Incident],
+    /// The incident that is also tried in other sizes.
+    pub sweep: Option<Sweep>,
     /// How many runs a cell has.
     pub trials: u8,
     /// The run of one trial.
@@ -164,10 +167,10 @@ impl Values {
 }
 
 /// One trial of one cell, as a question sees it.
-#[derive(Copy, Clone, Debug)]
+#[derive(Clone, Debug)]
 pub struct Case<'a> {
-    /// The user's numbers.
-    pub numbers: &'a Values,
+    /// The user's numbers; in a sweep, with another size of the incident.
+    pub numbers: Values,
     /// The row's settings.
     pub row: &'a Values,
     /// What happens in the run.

@@ -2,6 +2,7 @@
 
 use super::figures::Figures;
 use super::judge::Fate;
+use super::sweep::QUARTERS;
 use super::table::{Place, Table};
 use super::trial::{Trial, Unmeasured};
 use crate::lessons::Find;
@@ -52,20 +53,27 @@ pub struct Results {
 impl Results {
     /// A table of which nothing has been run.
     pub fn new(table: Table) -> Self {
-        let cells = vec![vec![Cell::default(); table.question.incidents.len()]; table.rows.len()];
+        let cells = vec![vec![Cell::default(); table.question.incidents.len() + QUARTERS.len()]; table.rows.len()];
         Self { table, cells }
     }
 
-    /// A table with all its trials, run on this thread.
+    /// A table with all the trials that its verdict needs, run on this thread.
     pub fn complete(table: Table, find: Find) -> Self {
         let mut results = Self::new(table);
-        for (place, trial) in results.wanted() {
-            if !results.is_final(place) {
-                let outcome = results.table.run(place, trial, find);
-                results.take(place, trial, outcome);
-            }
+        while !results.wanted().is_empty() {
+            results.run(results.wanted(), find);
         }
         results
+    }
+
+    /// Runs these trials on this thread.
+    pub fn run(&mut self, trials: Vec<(Place, u8)>, find: Find) {
+        for (place, trial) in trials {
+            if !self.is_final(place) {
+                let outcome = self.table.run(place, trial, find);
+                self.take(place, trial, outcome);
+            }
+        }
     }
 
     /// The results for another table, with those rows of this one that still hold.
@@ -97,20 +105,27 @@ impl Results {
         cell.unmeasured.is_some() || cell.trials.len() == usize::from(self.table.question.trials)
     }
 
-    /// The trials that are still to be run. The first of every cell comes first, so that figures appear early.
-    pub fn wanted(&self) -> Vec<(Place, u8)> {
+    /// The trials that these cells lack. The first of every cell comes first, so that figures appear early.
+    pub fn lacking(&self, places: &[Place]) -> Vec<(Place, u8)> {
         let mut wanted = Vec::new();
         for trial in 0..self.table.question.trials {
-            let lacks_it = |place: &Place| !self.is_final(*place) && self.cell(*place).trials.len() <= trial.into();
-            wanted.extend(self.table.places().filter(lacks_it).map(|place| (place, trial)));
+            let lacks_it = |place: &&Place| !self.is_final(**place) && self.cell(**place).trials.len() <= trial.into();
+            wanted.extend(places.iter().filter(lacks_it).map(|place| (*place, trial)));
         }
         wanted
     }
 
-    /// How much has been run, in percent.
+    /// The next trials that the verdict needs: first the table's, and then some of the sweep's.
+    pub fn wanted(&self) -> Vec<(Place, u8)> {
+        let own = self.lacking(&Vec::from_iter(self.table.places()));
+        if own.is_empty() { self.lacking(&self.margin()) } else { own }
+    }
+
+    /// How much of the table has been run, in percent.
     pub fn progress(&self) -> usize {
-        let all = self.table.places().count() * usize::from(self.table.question.trials);
-        100 * (all - self.wanted().len()) / all
+        let places = Vec::from_iter(self.table.places());
+        let all = places.len() * usize::from(self.table.question.trials);
+        100 * (all - self.lacking(&places).len()) / all
     }
 
     /// Adds the outcome of a trial, unless it is not the next that its cell needs.

@@ -28,7 +28,7 @@ impl Sentence {
 impl Results {
     /// The verdict in words; `None` while there is none.
     pub fn sentence(&self, lang: Lang) -> Option<Sentence> {
-        let (safest, contest) = (self.safest()?, self.contest());
+        let (safest, contest) = (self.safest().filter(|_| self.wanted().is_empty())?, self.contest());
         let none = || say!(lang, "No row is named safest.", "无法指出哪一行最稳妥。");
         let close =
             || say!(lang, "These runs are too close to name a row.", "这些运行的差别太小，无法指出哪一行最稳妥。");
@@ -65,16 +65,13 @@ impl Results {
             }
         };
         let set_aside = contest.set_aside.iter().map(|incident| {
-            let title = self.title(*incident, lang);
+            let title = self.table().title(Place { row: 0, incident: *incident }, lang);
             say!(lang, "No row that is compared can survive “{title}”.", "参与比较的各行都无法承受“{title}”。")
         });
         let left_out = contest.left_out.iter().map(|why| left_out(*why, lang));
-        let rest = Vec::from_iter(grounds.into_iter().chain(set_aside).chain(left_out)).join(lang.pick(" ", ""));
+        let rest = Vec::from_iter(grounds.into_iter().chain(self.warnings(lang)).chain(set_aside).chain(left_out))
+            .join(lang.pick(" ", ""));
         Some(Sentence { lead, rest })
-    }
-
-    fn title(&self, incident: usize, lang: Lang) -> String {
-        self.table().filled(&self.table().question.incidents[incident].title, lang)
     }
 
     /// A row that was copied and not changed is named once.
@@ -104,7 +101,7 @@ impl Results {
     }
 
     fn failure(&self, place: Place, lang: Lang) -> String {
-        let (row, title) = (self.table().name(place.row, lang).phrase, self.title(place.incident, lang));
+        let (row, title) = (self.table().name(place.row, lang).phrase, self.table().title(place, lang));
         if self.survives(place) {
             return say!(
                 lang,
@@ -120,7 +117,7 @@ impl Results {
     }
 
     fn advantage(&self, edge: &Edge, lang: Lang) -> String {
-        let (row, title) = (self.table().name(edge.place.row, lang).phrase, self.title(edge.place.incident, lang));
+        let (row, title) = (self.table().name(edge.place.row, lang).phrase, self.table().title(edge.place, lang));
         let (what, [own, other]) = match edge.measure {
             Measure::Served => (lang.pick("more is served", "处理的请求更多"), edge.values.map(|it| percent(it, lang))),
             Measure::Load => (

@@ -1,9 +1,9 @@
 //! A question with the user's numbers and rows.
 
 use super::plan::Plan;
-use super::question::{Case, Piece, Question, RowName, Theory, Values, pieces};
-use super::units::amount;
-use crate::i18n::{Lang, Text};
+use super::question::{Case, Incident, Piece, Question, RowName, Theory, Values, pieces};
+use super::units::{amount, set_time};
+use crate::i18n::{Lang, Text, say};
 use serde::{Deserialize, Serialize};
 
 /// The most rows that a table has.
@@ -30,7 +30,7 @@ impl PartialEq for Table {
     }
 }
 
-/// A cell's row and column, from zero.
+/// A cell's row and column, from zero. The columns after the table's own belong to [`Table::sizes`].
 #[derive(Copy, Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[allow(missing_docs)]
 pub struct Place {
@@ -50,12 +50,41 @@ impl Table {
         (0..self.rows.len()).flat_map(move |row| (0..columns).map(move |incident| Place { row, incident }))
     }
 
+    /// The incident of a cell.
+    pub fn incident(&self, place: Place) -> &'static Incident {
+        let incidents = self.question.incidents;
+        incidents
+            .get(place.incident)
+            .unwrap_or_else(|| &incidents[self.swept_column().expect("only a sweep has more columns")])
+    }
+
+    /// The numbers of a cell.
+    pub(super) fn numbers_at(&self, place: Place) -> Values {
+        let mut numbers = self.numbers.clone();
+        if let (Some(sweep), Some(ms)) = (&self.question.sweep, self.size_at(place)) {
+            numbers.set(sweep.key, ms);
+        }
+        numbers
+    }
+
+    /// The heading of a cell's column. A point of a sweep has its size in it.
+    pub fn title(&self, place: Place, lang: Lang) -> String {
+        let title = &self.incident(place).title;
+        let filled = Self { numbers: self.numbers_at(place), ..self.clone() }.filled(title, lang);
+        match (&self.question.sweep, self.size_at(place)) {
+            (Some(sweep), Some(ms)) if filled == self.filled(title, lang) => {
+                say!(lang, "{filled}, with {} of {}", "{filled}，{}为 {}", sweep.sizes.get(lang), set_time(ms))
+            }
+            _ => filled,
+        }
+    }
+
     /// One trial of a cell.
     pub fn case(&self, place: Place, trial: u8) -> Case<'_> {
         Case {
-            numbers: &self.numbers,
+            numbers: self.numbers_at(place),
             row: &self.rows[place.row],
-            incident: self.question.incidents[place.incident].trouble,
+            incident: self.incident(place).trouble,
             trial,
             trials: self.question.trials,
             seed: self.seed + u64::from(trial),

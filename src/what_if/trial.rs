@@ -76,7 +76,7 @@ impl Table {
     /// # Errors
     /// If the run reaches a limit, or its figures could mislead.
     pub fn run(&self, place: Place, trial: u8, find: Find) -> Result<Trial, Unmeasured> {
-        if let Some(objection) = (self.question.objection)(&self.numbers, &self.rows[place.row]) {
+        if let Some(objection) = (self.question.objection)(&self.numbers_at(place), &self.rows[place.row]) {
             return Err(Unmeasured(objection));
         }
         let plan = self.plan(place, trial);

@@ -4,9 +4,9 @@ use super::servers::{self, DELAY, NORMAL_DAY, NOTHING_FAILS, ONE_CLIENT, WAIT, m
 use crate::i18n::{Lang, Text, say, text};
 use crate::protocols::{client, quorum_replication};
 use crate::sim::Micros;
-use crate::what_if::Trouble;
 use crate::what_if::listing::ALGORITHMS;
 use crate::what_if::{Case, Clients, Count, Due, Incident, Kind, Plan, Question, RowName, Script, Shows, Theory};
+use crate::what_if::{Demand, Sweep, Trouble};
 use crate::what_if::{Values, set_time};
 use kit::param;
 
@@ -75,6 +75,12 @@ pub(super) static QUESTION: Question = Question {
             shows: Shows::LongestWait,
         },
     ],
+    sweep: Some(Sweep {
+        trouble: Trouble::CrashAfterSave,
+        key: "notice_ms",
+        demand: Demand::Serves,
+        sizes: Text::new("detection times", "发现崩溃的时间"),
+    }),
     trials: 15,
     plan,
     count: Count::Requests,

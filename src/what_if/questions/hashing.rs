@@ -68,6 +68,7 @@ pub(super) static QUESTION: Question = Question {
             shows: Shows::Percent,
         },
     ],
+    sweep: None,
     trials: 5,
     plan,
     count: Count::Keys(count),

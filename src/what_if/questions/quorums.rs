@@ -4,9 +4,9 @@ use super::servers::{self, DELAY, NORMAL_DAY, NOTHING_FAILS, WAIT, joined, liste
 use crate::i18n::{Lang, Text, say, text};
 use crate::protocols::quorum_replication::QUEUE_MAX;
 use crate::sim::Micros;
-use crate::what_if::Trouble;
 use crate::what_if::listing::QUORUMS;
 use crate::what_if::{Case, Clients, Count, Due, Incident, Kind, Plan, Question, RowName, Script, Shows, Theory};
+use crate::what_if::{Demand, Sweep, Trouble};
 use crate::what_if::{Values, set_time};
 use kit::param;
 
@@ -57,6 +57,12 @@ pub(super) static QUESTION: Question = Question {
             shows: Shows::SaveAndReload,
         },
     ],
+    sweep: Some(Sweep {
+        trouble: Trouble::Lag,
+        key: "lag_ms",
+        demand: Demand::Serves,
+        sizes: Text::new("lags", "链路延迟"),
+    }),
     trials: 5,
     plan,
     count: Count::Requests,

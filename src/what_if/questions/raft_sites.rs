@@ -4,9 +4,9 @@ use super::servers::{self, NORMAL_DAY, ONE_CLIENT, SAVES_SERVED, WAIT, WARM_UP};
 use super::servers::{joined, listed, times};
 use crate::i18n::{Lang, Text, say, text};
 use crate::sim::Micros;
-use crate::what_if::Trouble;
 use crate::what_if::listing::RAFT_SITES;
 use crate::what_if::{Case, Count, Incident, Plan, Question, RowName, Script, Shows, Theory, Values, set_time};
+use crate::what_if::{Demand, Sweep, Trouble};
 use kit::param;
 
 const SAVES: u64 = 20;
@@ -59,6 +59,12 @@ pub(super) static QUESTION: Question = Question {
         Incident { trouble: Trouble::SmallestSite, title: Text::new("Smallest site fails", "最小的机房故障"), shows: Shows::LongestWait },
         Incident { trouble: Trouble::LargestSite, title: Text::new("Largest site fails", "最大的机房故障"), shows: Shows::LongestWait },
     ],
+    sweep: Some(Sweep {
+        trouble: Trouble::LargestSite,
+        key: "between_ms",
+        demand: Demand::Serves,
+        sizes: Text::new("delays between sites", "机房之间的延迟"),
+    }),
     // Each of three or five servers leads equally often.
     trials: 15,
     plan,

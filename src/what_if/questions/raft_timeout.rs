@@ -4,9 +4,9 @@ use super::servers::{self, DELAY, NORMAL_DAY, NOTHING_FAILS, ONE_CLIENT};
 use super::servers::{SAVES_SERVED, WAIT, WARM_UP, times};
 use crate::i18n::{Lang, Text, say, text};
 use crate::sim::Micros;
-use crate::what_if::Trouble;
 use crate::what_if::listing::RAFT_TIMEOUT;
 use crate::what_if::{Case, Count, Incident, Plan, Question, RowName, Script, Shows, Values, set_time, time};
+use crate::what_if::{Demand, Sweep, Trouble};
 use kit::param;
 
 const SERVERS: u64 = 3;
@@ -73,6 +73,12 @@ pub(super) static QUESTION: Question = Question {
             shows: Shows::LongestWait,
         },
     ],
+    sweep: Some(Sweep {
+        trouble: Trouble::Slow,
+        key: "slow_ms",
+        demand: Demand::Serves,
+        sizes: Text::new("message delays", "消息延迟"),
+    }),
     trials: 15,
     plan,
     count: Count::RequestsAndElections,

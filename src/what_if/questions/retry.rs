@@ -3,10 +3,10 @@
 use crate::i18n::{Lang, Text, say, text};
 use crate::protocols::retry::{OPS_MAX, SERVICE};
 use crate::sim::Micros;
-use crate::what_if::Trouble;
 use crate::what_if::listing::RETRY;
 use crate::what_if::units::both;
 use crate::what_if::{Case, Clients, Count, Incident, Plan, Question, RowName, Script, Shows, Theory, Values};
+use crate::what_if::{Demand, Sweep, Trouble};
 use crate::what_if::{set_time, time};
 use kit::param;
 
@@ -97,6 +97,12 @@ pub(super) static QUESTION: Question = Question {
             shows: Shows::Slow,
         },
     ],
+    sweep: Some(Sweep {
+        trouble: Trouble::Freeze,
+        key: "freeze_ms",
+        demand: Demand::Recovers,
+        sizes: Text::new("freezes", "卡顿"),
+    }),
     trials: 5,
     plan,
     count: Count::Requests,
@@ -231,7 +237,7 @@ fn settings(case: &Case, traffic: &Traffic) -> String {
 }
 
 fn plan(case: &Case) -> Plan {
-    let (traffic, lifetime) = (Traffic::of(case.numbers), lifetime(case));
+    let (traffic, lifetime) = (Traffic::of(&case.numbers), lifetime(case));
     // Requests are counted once the queue is as full as usual, and retries have joined the traffic.
     let settled = Micros(10 * traffic.call.0);
     let from = settled + lifetime;
@@ -248,7 +254,7 @@ fn plan(case: &Case) -> Plan {
             let length = case.spread(Micros(freeze.0 / 2), Micros(freeze.0 * 3 / 2));
             script.add(from, "pause S");
             script.add(from + length, "resume S");
-            window = window.max(traffic.window_after_freeze(case.numbers));
+            window = window.max(traffic.window_after_freeze(&case.numbers));
             let length = time(length);
             text!("In this run, the service freezes for {length}.", "在这次运行中，服务卡顿了 {length}。")
         }

@@ -1,9 +1,10 @@
 // How soon What if answers a changed number on a slow phone; a measurement, not a test:
 // `node tests/e2e/measure/what-if.mjs [QUESTION?NUMBERS ...]`.
 //
-// The targets are first figures within 1 s, the whole table within 4 s, and no block of the page above 50 ms, with the
-// processor slowed four times. Chromium hardly slows a worker, so the times are four times those at full speed. The blocks
-// are measured with the page slowed, and one below 50 ms shows as 0. Each figure is the median of three changes.
+// The targets are first figures within 1 s, the whole table within 4 s, its chart within 10 s more, and no block of the page
+// above 50 ms, with the processor slowed four times. Chromium hardly slows a worker, so the times are four times those at full
+// speed. The blocks are measured with the page slowed, and one below 50 ms shows as 0.
+// Each figure is the median of three changes.
 
 import { join } from 'node:path';
 import { PHONE, Visits, launch } from '../support/browser.mjs';
@@ -41,12 +42,13 @@ async function change() {
   };
   field.value = field.value === field.dataset.first ? field.value - 1 : field.dataset.first;
   field.dispatchEvent(new InputEvent('input', { bubbles: true }));
-  const first_ms = await until(() => has('[data-cell]:not([data-tone=empty])'));
+  const first_ms = await until(() => has('[data-tone]:not([data-tone=empty])'));
   const every_cell_ms = has('[data-tone=empty]') ? await until(() => !has('[data-tone=empty]')) : first_ms;
   const whole_ms = await until(() => has('[data-complete=true]'));
+  const chart_ms = (await until(() => !has('[data-swept=false]'))) - whole_ms;
   await new Promise((later) => setTimeout(later, 100));
   observer.disconnect();
-  return { first_ms, every_cell_ms, whole_ms, block_ms: Math.max(...blocks) };
+  return { first_ms, every_cell_ms, whole_ms, chart_ms, block_ms: Math.max(...blocks) };
 }
 
 /** Makes the changes; gives a function for the median of one of their figures. */
@@ -71,8 +73,9 @@ for (const address of process.argv.length > 2 ? process.argv.slice(2) : [...USUA
     first_ms: SLOWDOWN * fast('first_ms'),
     every_cell_ms: SLOWDOWN * fast('every_cell_ms'),
     whole_ms: SLOWDOWN * fast('whole_ms'),
+    chart_ms: SLOWDOWN * fast('chart_ms'),
     block_ms: slowed('block_ms'),
-    not_measured: await page.locator('[data-cell]', { hasText: 'not measured' }).count(),
+    not_measured: await page.locator('[data-tone]', { hasText: 'not measured' }).count(),
   });
   await context.close();
 }

@@ -64,6 +64,18 @@ export default {
     assert.equal(page.workers().length, 3);
     assert.deepEqual(await findings(page), []);
 
+    await page.locator('[data-swept=true]').waitFor({ timeout: 60_000 });
+    const { sweep } = netsplit('what-if', address, '--sweep').json.rows[1];
+    await role(page, 'sweep').locator('li').nth(1).getByText(sweep.words).waitFor();
+    await role(page, 'sweep').getByText('The points as a table').press('Enter');
+    await cell(page, '2.3@3000').press('Enter');
+    await page.locator('dialog').getByText('Service freezes for about 3 s').waitFor();
+    await page.locator('dialog .stage .node').first().waitFor();
+    assert.equal(await hash(page), `${address}&cell=2.3@3000`);
+    await page.keyboard.press('Escape');
+    await page.locator('[data-cell="2.3@3000"]:focus').waitFor();
+    await page.waitForFunction((address) => location.hash === address, address);
+
     for (const close of [() => page.keyboard.press('Escape'), () => page.goBack()]) {
       await cell(page, '2.3').press('Enter');
       await page.locator('dialog .stage .node').first().waitFor();

@@ -94,6 +94,20 @@ fn a_cell_that_was_not_measured_says_why_and_changes_the_exit_status() {
 }
 
 #[test]
+fn a_sweep_is_printed_with_a_sentence_for_each_row() {
+    let (table, _) = json(&["what-if", SMALL, "--sweep"]);
+    let (row, report) = (&table["rows"][0], printed(&[SMALL, "--sweep"]));
+    assert_eq!(
+        (&row["sweep"]["points"][2]["size"], &row["sweep"]["points"][2]["cell"]),
+        (&1000.into(), &row["cells"][2])
+    );
+    assert!(
+        report.contains(row["sweep"]["words"].as_str().expect("a sentence")) && report.contains("1.5 s"),
+        "{report}"
+    );
+}
+
+#[test]
 fn bad_input_is_named_and_never_replaced() {
     let check = |line: &str, expect: &str| {
         assert_args_refused(&[vec!["what-if"], line.split(' ').collect()].concat(), expect);
@@ -108,5 +122,6 @@ fn bad_input_is_named_and_never_replaced() {
     );
     check("retry --row 300,many", "(attempts) takes a whole number");
     check(&format!("retry{}", " --row 300".repeat(7)), "at most 6 rows");
+    check("hashing --sweep", "has no incident to sweep");
     check("--csv", "QUESTION");
 }

@@ -17,7 +17,7 @@ fn probe(plan: fn(&Case) -> Plan) -> Result<Trial, Unmeasured> {
     let retry = table("retry");
     let Question { sentence, corner, .. } = retry.question;
     let (sentence, corner) = (sentence.clone(), corner.clone());
-    let question = Question { plan, sentence, corner, count: Count::Requests, ..*retry.question };
+    let question = Question { plan, sentence, corner, count: Count::Requests, sweep: None, ..*retry.question };
     Table { question: Box::leak(Box::new(question)), ..retry }.run(FIRST_CELL, 0, &find)
 }
 

@@ -31,7 +31,7 @@ fn made_up(rows: usize, freeze: impl Fn(usize, usize) -> Vec<Request>) -> Result
 
 fn made_up_at(query: &str, freeze: impl Fn(usize, usize) -> Vec<Request>) -> Results {
     let mut results = Results::new(table(&format!("retry?{query}")));
-    for (place, number) in results.wanted() {
+    while let Some(&(place, number)) = results.wanted().first() {
         let each = if place.incident == 2 { freeze(place.row, number.into()) } else { serving(1000) };
         results.take(
             place,
@@ -173,7 +173,7 @@ fn the_sentence_names_rows_that_tie_and_beat_the_rest() {
 fn far_more_calls_count_as_worse() {
     let with_calls = |calls| {
         let mut results = Results::new(table("retry?row=1000,1&row=2000,1"));
-        for (place, number) in results.wanted() {
+        while let Some(&(place, number)) = results.wanted().first() {
             let (served, calls) = if (place.row, place.incident) == (0, 2) { (1000, calls) } else { (900, 1000) };
             let counted = Counted::Requests { each: serving(served), messages: 9, calls: Some(calls), elections: None };
             results.take(place, number, Ok(trial(number, counted)));
@@ -196,9 +196,10 @@ fn no_row_is_named_before_the_last_trial_and_one_that_is_not_measured_is_left_ou
     let mut results = done.changed_to(table("retry?row=2000,1&row=3000,1"));
     assert_eq!(face(&results, 0, "freeze").large, "97 %");
     assert_eq!((results.progress(), results.safest()), (50, None));
-    for (place, number) in results.wanted() {
+    while let Some(&(place, number)) = results.wanted().first() {
         let is_refused = place.incident == 2 && number == 4;
-        let measured = done.cell(place).trials[usize::from(number)].clone();
+        let measured =
+            done.cell(Place { incident: place.incident.min(2), ..place }).trials[usize::from(number)].clone();
         let outcome = if is_refused { Err(Unmeasured(Text::new("Too long.", "太长。"))) } else { Ok(measured) };
         results.take(place, number, outcome);
     }

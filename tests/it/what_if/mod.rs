@@ -13,4 +13,5 @@ mod raft_timeout;
 mod random;
 mod released;
 mod retry;
+mod sweep;
 mod verdicts;

@@ -119,7 +119,7 @@ impl Component for Controller {
             Msg::Delivery(delivery) => self.filling.take(delivery),
             Msg::TryAgain => {
                 self.filling.has_failed = false;
-                self.focus_next = Some(table::selector(Place { row: 0, incident: 0 }));
+                self.focus_next = Some(table::selector(self.filling.table(), Place { row: 0, incident: 0 }));
             }
             Msg::Type(field, text) => {
                 let mut table = self.filling.table().clone();
@@ -197,7 +197,7 @@ impl Controller {
             if let Some(window) = web_sys::window() {
                 window.scroll_to_with_x_and_y(0.0, scroll_y);
             }
-            self.focus_next = Some(table::selector(place));
+            self.focus_next = Some(table::selector(self.filling.table(), place));
         }
         self.cell = cell;
         self.complaints = complaints;
@@ -260,7 +260,7 @@ impl Controller {
 
     fn close_cell(&mut self, lang: Lang) {
         let Some(place) = self.cell.take() else { return };
-        self.focus_next = Some(table::selector(place));
+        self.focus_next = Some(table::selector(self.filling.table(), place));
         if self.way_back.is_none() || address::go_back().is_none() {
             address::replace(self.filling.table(), None, lang);
         }

@@ -1,5 +1,6 @@
 //! Has workers fill a table, and keeps the words of its cells, since they take too long to work out at each render.
 
+use super::chart::Line;
 use super::work::{Batch, Order};
 use crate::i18n::Lang;
 use crate::ui::lab::thread::{Thread, cores};
@@ -35,20 +36,28 @@ pub struct Filling {
     /// The sentence of the last complete table. It keeps its room on the page while the next is filled.
     sentence: Both<Sentence>,
     safest_rows: Vec<usize>,
+    /// Whether the verdict has all its trials. The sweep may still lack some.
+    is_complete: bool,
+    /// The sweep of each row.
+    pub lines: Vec<Line>,
     /// Only one until its first batch has come, so that the others find its files in the cache.
     workers: Vec<Worker>,
 }
 
 impl Filling {
     pub fn new(table: Table) -> Self {
-        Self {
+        let mut filling = Self {
+            is_complete: false,
+            lines: Vec::new(),
             faces: table.rows.iter().map(|_| no_faces(&table)).collect(),
             results: Rc::new(Results::new(table)),
             has_failed: false,
             sentence: Both::default(),
             safest_rows: Vec::new(),
             workers: vec![Worker::default()],
-        }
+        };
+        filling.judge();
+        filling
     }
 
     pub fn table(&self) -> &Table {
@@ -56,7 +65,7 @@ impl Filling {
     }
 
     pub fn is_complete(&self) -> bool {
-        self.table().places().all(|place| self.results.is_final(place))
+        self.is_complete
     }
 
     pub fn face(&self, place: Place, lang: Lang) -> Option<&Face> {
@@ -94,11 +103,18 @@ impl Filling {
     /// Gives each free worker the trials that its share of the cells lacks. Those of `urgent` come first.
     pub fn work(&mut self, urgent: Option<Place>, on_delivery: &Callback<Delivery>) {
         let (table, count) = (self.results.table(), self.workers.len());
+        if self.has_failed || self.workers.iter().all(|worker| worker.ordered.is_some()) {
+            return;
+        }
+        let mut all = if self.is_complete { self.results.lacking(&table.points()) } else { self.results.wanted() };
+        if !all.iter().any(|(place, _)| Some(*place) == urgent) {
+            all.extend(self.results.lacking(urgent.as_slice()));
+        }
         for (number, worker) in self.workers.iter_mut().enumerate() {
             if worker.ordered.is_some() || self.has_failed {
                 continue;
             }
-            let mut wanted = self.results.wanted();
+            let mut wanted = all.clone();
             // Diagonals spread both a costly row and a costly incident over the workers.
             wanted.retain(|(place, _)| (place.row + place.incident) % count == number);
             if wanted.iter().any(|(place, _)| Some(*place) == urgent) {
@@ -138,12 +154,18 @@ impl Filling {
         for place in self.results.table().places().filter(|place| touched.contains(place)) {
             self.faces[place.row][place.incident] = Lang::ALL.map(|lang| self.results.face(place, lang));
         }
-        self.judge();
+        if self.is_complete { self.draw_lines() } else { self.judge() }
+    }
+
+    fn draw_lines(&mut self) {
+        self.lines = (0..self.table().rows.len()).map(|row| Line::of(&self.results, row)).collect();
     }
 
     fn judge(&mut self) {
         self.safest_rows.clear();
-        if !self.is_complete() {
+        self.draw_lines();
+        self.is_complete = self.results.wanted().is_empty();
+        if !self.is_complete {
             return;
         }
         self.sentence = Lang::ALL.map(|lang| self.results.sentence(lang));

@@ -1,6 +1,7 @@
 //! The page *What if*, `#/what-if`. It is a chunk of its own, and only shows what [`crate::what_if`] works out.
 
 mod address;
+mod chart;
 mod controller;
 mod dialogs;
 mod filling;

@@ -4,18 +4,14 @@ use super::controller::{Form, Msg};
 use super::view::View;
 use crate::i18n::{Lang, Text};
 use crate::ui::widgets::icons::{Sign, icon, strokes};
-use crate::what_if::{Face, Piece, Place, Tone, amount, pieces};
+use crate::what_if::{Face, Piece, Place, Table, Tone, amount, pieces};
 use yew::prelude::*;
 
 const EXCLAMATION_MARK: &str = "M12 6v8M12 18h.01";
 
-fn cell_name(place: Place) -> String {
-    format!("{}.{}", place.row + 1, place.incident + 1)
-}
-
 /// Finds a cell's button.
-pub fn selector(place: Place) -> String {
-    format!("[data-cell='{}']", cell_name(place))
+pub fn selector(table: &Table, place: Place) -> String {
+    format!("[data-cell='{}']", table.cell_name(place))
 }
 
 pub fn draw(view: &View) -> Html {
@@ -104,7 +100,7 @@ fn cell(view: &View, place: Place) -> Html {
     };
     html! {
         <td role="cell">
-            <button type="button" class="what-if__cell" data-cell={cell_name(place)} data-tone={tone}
+            <button type="button" class="what-if__cell" data-cell={view.table().cell_name(place)} data-tone={tone}
                 aria-haspopup="dialog" onclick={view.on_press(move || Msg::OpenCell(place))}>
                 <span class="unseen">{ words }</span>
                 <span class="what-if__large">{ sign }<strong>{ face.map(|face| unbroken(&face.large)) }</strong></span>

@@ -1,7 +1,7 @@
 //! Draws the page around its table.
 
 use super::controller::{Controller, Form, Msg};
-use super::{dialogs, form, table, work};
+use super::{chart, dialogs, form, table, work};
 use crate::i18n::{Lang, say};
 use crate::strings::Strings;
 use crate::ui::browser::chunks::Coming;
@@ -46,6 +46,7 @@ impl View<'_> {
                 { self.verdict() }
                 { table::draw(self) }
                 { self.actions() }
+                <div>{ chart::draw(self) }</div>
                 <p class="what-if__caveat">{ filling.results.caveat(self.lang) }</p>
                 <div class="what-if__over">{ dialogs::form(self) }</div>
                 <div class="what-if__over">{ dialogs::cell(self) }</div>

@@ -67,7 +67,7 @@ pub fn Watch(props: &WatchProps) -> Html {
 /// A cell in words: its row and its incident.
 pub(super) fn cell_title(table: &Table, place: Place, lang: Lang) -> String {
     let name = table.name(place.row, lang);
-    let incident = table.filled(&table.question.incidents[place.incident].title, lang);
+    let incident = table.title(place, lang);
     match name.detail.as_str() {
         "" => format!("{} · {incident}", name.title),
         detail => say!(lang, "{} ({detail}) · {incident}", "{}（{detail}）· {incident}", name.title),
