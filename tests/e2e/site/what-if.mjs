@@ -55,7 +55,13 @@ export default {
     assert.equal(await page.locator('[data-key=busy][aria-invalid=true]').inputValue(), '999');
 
     await role(page, 'add-row').press('Enter');
-    await type(page, 'attempts', '1');
+    await type(page, 'attempts', '0');
+    const refusal = page.locator('dialog').getByRole('alert');
+    await refusal.waitFor();
+    await page.keyboard.press('Backspace');
+    await page.keyboard.type('1');
+    await refusal.waitFor({ state: 'detached' });
+    assert.equal(await page.locator('input[data-key=attempts]:focus').inputValue(), '1');
     await page.keyboard.press('Enter');
     await page.locator('[data-role=add-row]:focus').waitFor();
     const address = '#/what-if/retry?queue=20&row=300,3,200,0&row=300,1,200,0';

@@ -144,7 +144,8 @@ pub fn labelled(view: &View, field: Field) -> Html {
                 <span class="what-if__number">{ input(view, field, DIALOG) }<span>{ field.unit() }</span></span>
             </label>
             <p id={field.id(DIALOG, "help")} class="field__help">{ spec.help.get(view.lang) }</p>
-            { refusal(view, field, DIALOG) }
+            // With a sibling that comes and goes, Yew would build the input anew, and it would lose the focus.
+            <div>{ refusal(view, field, DIALOG) }</div>
         </div>
     }
 }
