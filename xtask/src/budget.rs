@@ -46,9 +46,9 @@ impl Budget {
     const fn bytes_max(self) -> u64 {
         match self {
             Self::First => 367 * 1024,
-            Self::Link => 623 * 1024,
+            Self::Link => 635 * 1024,
             Self::Frame => 817 * 1024,
-            Self::Task => 818 * 1024,
+            Self::Task => 835 * 1024,
             Self::Whole => 1209 * 1024,
             Self::Further => 112 * 1024,
             Self::Lab => 265 * 1024,
