@@ -120,6 +120,9 @@ async function readsFiles(page) {
   const { x } = await marked(page, 'core').first().boundingBox();
   assert.ok(x > 0 && x < page.viewportSize().width, 'the conflict is scrolled into view');
   await drop(page, '{"process": 0, "type": "invoke", "f": "write", "value": 1}');
+  await verdict(page, 'No verdict');
+  await status(page, 'no operation succeeded');
+  await drop(page, together('write', [1]));
   await verdict(page, 'Linearizable');
 }
 

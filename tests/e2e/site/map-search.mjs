@@ -107,7 +107,7 @@ export default {
     assert.deepEqual(await lessons(), ['retry', 'heartbeat', 'cache', 'quorum-replication', 'raft']);
     await page.getByRole('link', { name: /start a course/ }).click();
     await page.locator('.beside__lessons').waitFor();
-    assert.match(page.url(), /#\/teach\?new=1&l=retry;heartbeat;cache;quorum-replication;raft&/);
+    assert.match(page.url(), /#\/teach\?new=1&own=\w+&l=retry;heartbeat;cache;quorum-replication;raft&/);
     assert.equal(await page.getByLabel('Course title').inputValue(), 'For one afternoon');
     await page.goBack();
     await page.locator('.map--path').waitFor();
