@@ -17,16 +17,15 @@ pub fn declared(config: &Ch, pace: Micros) -> Tolerance<Ch> {
     let nodes = Faulty::among(&storage, count_max).down().cut(&routers).slow(pace).slow_links(&all, pace);
     let other_routers =
         Faulty::among(&routers[1..], routers.len() - 1).down().cut(&all).slow(pace).slow_links(&all, pace);
-    let other_clients = Faulty::among(&clients, clients.len() - 1)
-        .down()
-        .cut(&routers)
-        .slow(pace)
-        .excusing("progress", ("the healthy clients may happen only to read", "健康的客户端可能碰巧只做读取"));
+    let other_clients = Faulty::among(&clients, clients.len() - 1).down().cut(&routers).slow(pace);
     let everybody =
         Faulty::among(&all, all.len()).slow(config.attempt_timeout).slow_links(&all, config.attempt_timeout);
     let all_needed = ("each key has one copy, and there is only one router", "每个键只有一份副本，路由器也只有一个");
-    Tolerance::of([nodes, other_routers, other_clients])
-        .or([everybody])
+    // Each write that is asked for is judged by itself.
+    let only_reads = ("the healthy clients may happen only to read", "健康的客户端可能碰巧只做读取");
+    let excused = |faulty: Faulty| faulty.excusing("progress", only_reads);
+    Tolerance::of([nodes, other_routers, other_clients].map(excused))
+        .or([excused(everybody)])
         .not(Lasting::Down, all_needed)
         .not(Lasting::Cut, all_needed)
         .serving(|request| matches!(request, Request::Do(_)), |_| true)

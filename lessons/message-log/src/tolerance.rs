@@ -40,7 +40,10 @@ pub fn declared(log: &MessageLog, pace: Micros) -> Tolerance<MessageLog> {
         .provided(has_candidate)
 }
 
-/// Earlier faults may have left only a broker in the in-sync set that is now down. The controller then waits for it.
+/// Earlier faults may have left only a broker in the in-sync set that is now down, or so slow that its pings come too
+/// late. The controller then waits for it.
 fn has_candidate(world: &World, _: &[NodeId]) -> bool {
-    view(world).in_sync.ids().any(|id| !is_down(world, id))
+    let log = world.protocol();
+    let pings_in_time = |id: NodeId| world.slots()[id.index()].slow + Micros(2 * log.beat().0) <= log.timeout;
+    view(world).in_sync.ids().any(|id| !is_down(world, id) && pings_in_time(id))
 }
