@@ -3,7 +3,7 @@
 use super::question::{Question, Values};
 use super::table::{FIRST_SEED, Place, ROWS_MAX, Table};
 use super::typed;
-use super::units::{accepted, both};
+use super::units::{accepted, both, word};
 use crate::homework::query::decoded;
 use crate::i18n::{Text, say, text};
 use crate::session::Param;
@@ -168,7 +168,7 @@ impl Table {
     pub fn hash(&self, cell: Option<Place>) -> String {
         let changed = self.numbers.iter().filter(|(spec, value)| *value != spec.default);
         let mut pairs: Vec<String> =
-            changed.map(|(spec, value)| format!("{}={}", spec.key, spec.word(value))).collect();
+            changed.map(|(spec, value)| format!("{}={}", spec.key, word(spec, value))).collect();
         if self.rows != default_rows(self.question) {
             pairs.extend(self.rows.iter().map(|row| format!("row={}", row.row_text())));
         }

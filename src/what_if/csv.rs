@@ -17,7 +17,7 @@ impl Results {
     /// A line for each trial, and one for each cell that was not measured. `link` makes the address of a trial's run.
     pub fn csv(&self, link: &dyn Fn(&Trial) -> String, lang: Lang) -> String {
         let table = self.table();
-        let caveat = self.caveat(lang);
+        let caveat = Vec::from_iter(table.remark(lang).into_iter().chain([self.caveat(lang)])).join(lang.pick(" ", ""));
         let mut text = format!("{HEADER}\n");
         for place in table.places() {
             let row = table.rows[place.row].row_text();

@@ -86,8 +86,8 @@ fn automatic(history: &[Operation], open_max: usize, plan: &Plan) -> Result<Vec<
         if ends.len() >= open_max {
             return Err(Unmeasured(text!(
                 "A client had {open_max} requests open. It drops further ones, which would then not be counted. \
-                 Try fewer workers.",
-                "某个客户端同时有 {open_max} 个请求未完成。它会丢弃后来的请求，这些请求就统计不到了。请减少工作线程。"
+                 Try a shorter timeout, or fewer attempts.",
+                "某个客户端同时有 {open_max} 个请求未完成。它会丢弃后来的请求，这些请求就统计不到了。请缩短超时，或减少尝试次数。"
             )));
         }
     }

@@ -39,4 +39,4 @@ pub use sweep::{Demand, Size, Sweep};
 pub use table::{Place, ROWS_MAX, Table};
 pub use trial::{Counted, Ratio, Trial, Unmeasured};
 pub use trouble::Trouble;
-pub use units::{amount, percent, set_time, time};
+pub use units::{amount, percent, set_time, shown, time, word};

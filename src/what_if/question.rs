@@ -5,6 +5,7 @@ use super::plan::Plan;
 use super::sweep::Sweep;
 use super::trial::Ratio;
 use super::trouble::Trouble;
+use super::units::word;
 use crate::i18n::{Lang, Text};
 use crate::session::{Param, Session};
 use crate::sim::Micros;
@@ -20,6 +21,8 @@ pub struct Question {
     pub numbers: &'static [Param],
     /// Describes the user's system.
     pub sentence: Text,
+    /// What follows from the user's numbers, and whether the runs are smaller than their system.
+    pub remark: fn(&Values, Lang) -> Option<String>,
     /// Says what the cells count.
     pub corner: Text,
     /// The settings of a row.
@@ -155,7 +158,7 @@ impl Values {
     /// The value as the command line writes it: the name of a choice, `on`, or a number.
     pub fn word(&self, key: &str) -> String {
         let index = self.index(key);
-        self.specs[index].word(self.values[index])
+        word(&self.specs[index], self.values[index])
     }
 
     /// Changes a value to one that its parameter allows.

@@ -146,5 +146,5 @@ fn left_out(why: LeftOut, lang: Lang) -> String {
         LeftOut::Overloaded => lang.pick("that stay overloaded", "持续过载"),
         LeftOut::Unmeasured => lang.pick("that were not measured", "未测量"),
     };
-    say!(lang, "Rows {rows} are left out.", "{rows}的行不参与比较。")
+    say!(lang, "Rows {rows} are not considered.", "{rows}的行不参与比较。")
 }

@@ -101,6 +101,11 @@ impl Table {
         (self.question.theory)(&self.case(place, 0))
     }
 
+    /// See [`Question::remark`].
+    pub fn remark(&self, lang: Lang) -> Option<String> {
+        (self.question.remark)(&self.numbers, lang)
+    }
+
     /// The words for a row.
     pub fn name(&self, row: usize, lang: Lang) -> RowName {
         (self.question.name)(&self.rows[row], lang)

@@ -7,8 +7,8 @@ use super::table::{Place, Table};
 use super::trouble::Trouble;
 use super::units::both;
 use crate::checks::Verdict;
-use crate::i18n::{Text, say, text};
-use crate::lessons::{Find, read_settings};
+use crate::i18n::{Text, say};
+use crate::lessons::{Find, Opening, read_settings};
 use crate::session::words::{self, NamesOf, ScriptText};
 use crate::session::{Advance, Session};
 use crate::sim::Micros;
@@ -81,9 +81,29 @@ impl Table {
         }
         let plan = self.plan(place, trial);
         let opening = find(plan.lesson).expect("a question's lessons are fetched before it runs");
-        let params = read_settings(opening.params, &plan.settings).map_err(out_of_range)?;
+        self.run_plan(place, trial, &plan, opening, CELL_STEPS_MAX / u32::from(self.question.trials))
+    }
+
+    /// Plays and counts a plan for that trial.
+    ///
+    /// # Errors
+    /// As [`Self::run`].
+    pub fn run_plan(
+        &self,
+        place: Place,
+        trial: u8,
+        plan: &Plan,
+        opening: &Opening,
+        steps_max: u32,
+    ) -> Result<Trial, Unmeasured> {
+        let params = read_settings(opening.params, &plan.settings).map_err(|_| {
+            Unmeasured(Text::new(
+                "These numbers are too extreme to be simulated together.",
+                "这些数值过于极端，无法放在一起模拟。",
+            ))
+        })?;
         let mut run = (opening.open)(params, self.case(place, trial).seed).expect("these settings were checked");
-        play(&mut run, &plan, CELL_STEPS_MAX / u32::from(self.question.trials))?;
+        play(&mut run, plan, steps_max)?;
         let link = run
             .link()
             .map_err(|_| Unmeasured(Text::new("The run is too long for a link.", "这次运行太长，无法放进链接。")))?;
@@ -112,13 +132,6 @@ impl Table {
     }
 }
 
-fn out_of_range(setting: &str) -> Unmeasured {
-    Unmeasured(text!(
-        "These numbers need the setting {setting}, which is outside the lesson’s range.",
-        "这些数值需要设置 {setting}，超出了这一课允许的范围。"
-    ))
-}
-
 fn play(run: &mut Session, plan: &Plan, steps_max: u32) -> Result<(), Unmeasured> {
     let refused = |why: Text| {
         Unmeasured(both(|lang| say!(lang, "The script cannot be played: {}.", "脚本无法执行：{}。", why.get(lang))))
@@ -143,8 +156,8 @@ fn play(run: &mut Session, plan: &Plan, steps_max: u32) -> Result<(), Unmeasured
 fn too_long(plan: &Plan) -> Unmeasured {
     Unmeasured(match plan.clients {
         Clients::Automatic { .. } => Text::new(
-            "A run would have too many requests to simulate. Try fewer workers, or a shorter incident.",
-            "一次运行的请求太多，模拟不完。请减少工作线程，或缩短事故的时间。",
+            "A run would have too many requests to simulate. Try a shorter incident, or fewer attempts.",
+            "一次运行的请求太多，模拟不完。请缩短事故的时间，或减少尝试次数。",
         ),
         _ => Text::new(
             "A run would take too many steps. That happens when some of the times are far shorter than others.",

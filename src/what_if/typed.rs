@@ -1,5 +1,6 @@
 //! Values as people type them, and as chats pass them on.
 
+use super::units::TENTHS_OF_PERCENT;
 use crate::session::words::parse_span;
 use crate::session::{Param, ParamKind};
 
@@ -42,6 +43,12 @@ pub(super) fn parse(spec: &Param, word: &str) -> Option<i64> {
     let word = ungrouped(&word).replace("毫秒", "ms").replace('秒', "s");
     let (number, given) = word.split_at(word.find(|it: char| !it.is_ascii_digit() && it != '.').unwrap_or(word.len()));
     match given.trim_start() {
+        "" | "%" if unit == TENTHS_OF_PERCENT => {
+            let (whole, decimals) = number.split_once('.').unwrap_or((number, ""));
+            let tenths = decimals.trim_end_matches('0');
+            (tenths.len() <= 1 && !number.trim_matches('.').is_empty())
+                .then(|| spec.parse(&format!("{whole}{tenths:0<1}")))?
+        }
         given if given.is_empty() || given == unit => spec.parse(number),
         given if unit == "ms" => {
             let span = parse_span(&format!("{number}{given}")).filter(|span| span.0.is_multiple_of(1000))?;

@@ -4,6 +4,32 @@ use crate::i18n::{Lang, Text, say};
 use crate::session::{Param, ParamKind};
 use crate::sim::Micros;
 
+/// The unit of a number that is kept in thousandths, and read and written as a percentage with one decimal.
+pub(super) const TENTHS_OF_PERCENT: &str = "‰";
+
+/// A parameter's value as an address writes it.
+pub fn word(spec: &Param, value: i64) -> String {
+    if let ParamKind::Range(_, _, TENTHS_OF_PERCENT) = spec.kind {
+        (value as f64 / 10.0).to_string()
+    } else {
+        spec.word(value)
+    }
+}
+
+/// A parameter with the range, the unit and the default that users see.
+pub fn shown(spec: &Param) -> Param {
+    let (kind, default) = match spec.kind {
+        ParamKind::Range(low, high, TENTHS_OF_PERCENT) => {
+            (ParamKind::Range(low / 10, high / 10, "%"), spec.default / 10)
+        }
+        ParamKind::Range(low, high, unit) => (ParamKind::Range(low, high, unit), spec.default),
+        ParamKind::Choice(choices) => (ParamKind::Choice(choices), spec.default),
+        ParamKind::Flag => (ParamKind::Flag, spec.default),
+        ParamKind::Span(..) | ParamKind::Rule(_) => unreachable!("no question has such a parameter"),
+    };
+    Param { key: spec.key, label: spec.label.clone(), help: spec.help.clone(), kind, default }
+}
+
 pub(super) fn both(words: impl Fn(Lang) -> String) -> Text {
     Text::made(words(Lang::En), words(Lang::Zh))
 }
@@ -26,6 +52,11 @@ pub(super) fn with_percent_sign(number: &str, lang: Lang) -> String {
 /// A share from 0 to 1 in percent, rounded down.
 pub fn percent(share: f64, lang: Lang) -> String {
     with_percent_sign(&percent_number(share), lang)
+}
+
+/// A positive number, rounded to two digits.
+pub(super) fn two_digits(number: f64) -> f64 {
+    format!("{number:.1e}").parse().expect("Rust reads the numbers that it writes")
 }
 
 /// A measured time's number and unit. It has two digits, since a model's times are no more exact than that.
@@ -57,7 +88,7 @@ pub fn set_time(ms: i64) -> String {
 pub fn amount(spec: &Param, value: i64, lang: Lang) -> String {
     match spec.kind {
         ParamKind::Range(_, _, "ms") => set_time(value),
-        ParamKind::Range(_, _, "%") => with_percent_sign(&value.to_string(), lang),
+        ParamKind::Range(_, _, "%" | TENTHS_OF_PERCENT) => with_percent_sign(&word(spec, value), lang),
         _ => spec.word(value),
     }
 }
@@ -65,6 +96,14 @@ pub fn amount(spec: &Param, value: i64, lang: Lang) -> String {
 /// What a parameter takes, to complete "It takes …".
 pub(super) fn accepted(spec: &Param, lang: Lang) -> String {
     match spec.kind {
+        ParamKind::Range(low, high, TENTHS_OF_PERCENT) => {
+            let (low, high) = (word(spec, low), word(spec, high));
+            say!(
+                lang,
+                "a number from {low} to {high} % with at most one decimal",
+                " {low} 到 {high}% 之间、最多一位小数的数"
+            )
+        }
         ParamKind::Range(low, high, unit) => {
             let high = format!("{high} {unit}");
             let high = high.trim_end();

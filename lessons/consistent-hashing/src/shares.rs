@@ -64,9 +64,16 @@ pub struct Choices {
 pub fn choices(config: &Ch, failed: u32) -> Choices {
     let replica_sets: Vec<u32> = kit::distinct(holders(config, 0));
     let mut choices = Choices { all: 0, fatal: 0 };
-    for down in (0..1_u32 << config.members).filter(|set| set.count_ones() == failed) {
+    let sets = core::iter::successors(Some((1 << failed) - 1), |set| Some(next_of_same_size(*set)));
+    for down in sets.take_while(|set| *set < 1 << config.members) {
         choices.all += 1;
         choices.fatal += u64::from(replica_sets.iter().any(|replicas| replicas & !down == 0));
     }
     choices
+}
+
+/// The next greater bit mask with as many members, by Gosper's rule.
+fn next_of_same_size(set: u32) -> u32 {
+    let carried = set + (1 << set.trailing_zeros());
+    carried | ((set ^ carried) >> (set.trailing_zeros() + 2))
 }

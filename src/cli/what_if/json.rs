@@ -3,7 +3,7 @@
 use super::link;
 use crate::cli::words::lang;
 use crate::sim::ENGINE_VERSION;
-use crate::what_if::{Fate, Figures, Place, Results, Safest, Size, Trial, Values};
+use crate::what_if::{Fate, Figures, Place, Results, Safest, Size, Trial, Values, word};
 use serde_json::{Value, json};
 
 pub(super) fn results(results: &Results, with_sweep: bool) -> Value {
@@ -32,6 +32,7 @@ pub(super) fn results(results: &Results, with_sweep: bool) -> Value {
         "question": table.question.listed.id,
         "params": values_json(&table.numbers),
         "seed": table.seed,
+        "remark": table.remark(lang()),
         "verdict": verdict,
         "words": results.sentence(lang()).map(|sentence| sentence.whole(lang())),
         "assumptions": table.question.assumptions.iter().map(|text| text.get(lang())).collect::<Value>(),
@@ -53,7 +54,7 @@ fn sweep_json(results: &Results, row: usize) -> Value {
 }
 
 fn values_json(values: &Values) -> Value {
-    values.iter().map(|(spec, value)| (spec.key, spec.word(value))).collect()
+    values.iter().map(|(spec, value)| (spec.key, word(spec, value))).collect()
 }
 
 fn cell_json(results: &Results, place: Place) -> Value {

@@ -12,10 +12,9 @@ use super::words::{lang, say};
 use super::{Failure, Outcome, select, warn};
 use crate::homework::query::unstuck;
 use crate::lessons;
-use crate::session::Params;
 use crate::sim::ENGINE_VERSION;
 use crate::what_if::listing::ADDRESS;
-use crate::what_if::{Place, QUESTIONS, Question, Reading, Results, Table, Trial, question};
+use crate::what_if::{Place, QUESTIONS, Question, Reading, Results, Table, Trial, question, shown};
 use rayon::prelude::*;
 use serde_json::{Value, json};
 
@@ -119,20 +118,29 @@ fn accepted(reading: Reading) -> Result<Table, Failure> {
 
 fn with_options(mut table: Table, args: &WhatIfArgs) -> Result<Table, Failure> {
     let question = table.question;
-    let (id, specs) = (question.listed.id, question.numbers);
-    let mut keys = args.params.iter().filter_map(|pair| pair.split('=').next());
-    if let Some(key) = keys.find(|key| question.options.iter().any(|spec| spec.key == key.trim())) {
-        let syntax = row_syntax(question);
-        return Err(Failure::Input(say!(
-            "`{key}` is a setting of each row; write the rows as `--row {syntax}`",
-            "`{key}` 是每一行各自的设置；请按 `--row {syntax}` 写出各行"
-        )));
-    }
-    let so_far: Vec<(&str, i64)> = table.numbers.iter().map(|(spec, value)| (spec.key, value)).collect();
-    let so_far = Params::defaults(specs).with_each(specs, &so_far).expect("the table's numbers were checked");
-    let params = select::with_all((id, specs), so_far, &args.params)?;
-    for spec in specs {
-        table.numbers.set(spec.key, params.get(specs, spec.key));
+    for pair in &args.params {
+        let Some((key, value)) = pair.split_once('=').map(|(key, value)| (key.trim(), value)) else {
+            return Err(Failure::Input(say!(
+                "`{pair}` has no value; write `--param KEY=VALUE`",
+                "`{pair}` 没有值；请写成 `--param 键=值`"
+            )));
+        };
+        if question.options.iter().any(|spec| spec.key == key) {
+            let syntax = row_syntax(question);
+            return Err(Failure::Input(say!(
+                "`{key}` is a setting of each row; write the rows as `--row {syntax}`",
+                "`{key}` 是每一行各自的设置；请按 `--row {syntax}` 写出各行"
+            )));
+        }
+        let Some(spec) = question.numbers.iter().find(|spec| spec.key == key) else {
+            let (id, keys) = (question.listed.id, Vec::from_iter(question.numbers.iter().map(|spec| spec.key)));
+            let hint = select::hint(key, &keys);
+            return Err(Failure::Input(say!(
+                "`{id}` has no number `{key}`; {hint}",
+                "`{id}` 没有 `{key}` 这一项；{hint}"
+            )));
+        };
+        table.numbers.read(spec, value).map_err(|wrong| Failure::Input(wrong.get(lang()).to_owned()))?;
     }
     if !args.rows.is_empty() {
         let pairs = args.rows.iter().map(|row| ("row".to_owned(), row.clone()));
@@ -180,8 +188,8 @@ fn list(args: &WhatIfArgs, output: &mut Output) -> Result<(), Failure> {
             json!({
                 "question": question.listed.id,
                 "title": question.listed.title.get(lang()),
-                "params": question.numbers.iter().map(param).collect::<Value>(),
-                "settings": question.options.iter().map(param).collect::<Value>(),
+                "params": question.numbers.iter().map(|spec| param(&shown(spec))).collect::<Value>(),
+                "settings": question.options.iter().map(|spec| param(&shown(spec))).collect::<Value>(),
                 "rows": question.rows,
             })
         };
@@ -191,11 +199,11 @@ fn list(args: &WhatIfArgs, output: &mut Output) -> Result<(), Failure> {
     for question in QUESTIONS {
         output.line(&format!("{}  {}", question.listed.id, question.listed.title.get(lang())))?;
         for spec in question.numbers {
-            output.line(&format!("    --param {}", param_line(spec)))?;
+            output.line(&format!("    --param {}", param_line(&shown(spec))))?;
         }
         output.line(&format!("    --row {}", row_syntax(question)))?;
         for spec in question.options {
-            output.line(&format!("        {}", param_line(spec)))?;
+            output.line(&format!("        {}", param_line(&shown(spec))))?;
         }
         let rows = question.rows.join(" --row ");
         output.line(&say!("        by default: --row {rows}", "        默认：--row {rows}"))?;

@@ -4,7 +4,7 @@ use super::row_syntax;
 use crate::cli::Failure;
 use crate::cli::output::{Colour, Output, padded};
 use crate::cli::words::{lang, say};
-use crate::what_if::{Place, Results, Tone, percent, set_time};
+use crate::what_if::{Place, Results, Tone, percent, set_time, word};
 use unicode_width::UnicodeWidthStr;
 
 /// Headings are wrapped at about this width, so that most tables fit a terminal.
@@ -15,6 +15,9 @@ pub(super) fn print(results: &Results, with_sweep: bool, output: &mut Output) ->
     let question = table.question;
     output.line(question.listed.title.get(lang()))?;
     output.line(&table.filled(&question.sentence, lang()))?;
+    if let Some(remark) = table.remark(lang()) {
+        output.line(&remark)?;
+    }
     if let Some(sentence) = results.sentence(lang()) {
         output.line(&format!("\n{}", sentence.whole(lang())))?;
     }
@@ -29,7 +32,7 @@ pub(super) fn print(results: &Results, with_sweep: bool, output: &mut Output) ->
     }
     output.line(&results.caveat(lang()))?;
     let numbers: Vec<String> =
-        table.numbers.iter().map(|(spec, value)| format!("{}={}", spec.key, spec.word(value))).collect();
+        table.numbers.iter().map(|(spec, value)| format!("{}={}", spec.key, word(spec, value))).collect();
     let (numbers, syntax) = (numbers.join(", "), row_syntax(question));
     for line in [
         say!("Change a number with --param: {numbers}", "用 --param 修改数值：{numbers}"),

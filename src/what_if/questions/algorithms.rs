@@ -36,6 +36,7 @@ pub(super) static QUESTION: Question = Question {
          The client tries another server after {client_timeout_ms}.",
         "一条消息耗时 {delay_ms}。服务器约 {notice_ms} 后发现崩溃。客户端等待 {client_timeout_ms} 后改问另一台服务器。",
     ),
+    remark: |_, _| None,
     corner: Text::new("Requests served within {wait_ms}", "在 {wait_ms} 内得到处理的请求"),
     options: &[
         param!("algorithm",

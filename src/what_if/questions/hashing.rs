@@ -7,6 +7,7 @@ use crate::session::{Lesson, Params, Session};
 use crate::sim::{Micros, NodeId, sort_few};
 use crate::what_if::Trouble;
 use crate::what_if::listing::HASHING;
+use crate::what_if::units::both;
 use crate::what_if::{Case, Clients, Count, Incident, Plan, Question, Ratio, RowName, Script, Shows, Theory, Values};
 use kit::{Setting, given, join_with, param};
 use lesson_consistent_hashing::{HashingLesson as This, shares};
@@ -18,11 +19,14 @@ const INCIDENT_AT: Micros = Micros::from_ms(3_500);
 /// A join is over by then, and so is a read that has to try every replica.
 const END_AT: Micros = Micros::from_ms(4_100);
 
+/// The most nodes that the lesson runs. Figures need only the placement, so they count all of the user's.
+const RUN_NODES_MAX: i64 = 8;
+
 #[rustfmt::skip]
 pub(super) static QUESTION: Question = Question {
     listed: &HASHING,
     numbers: &[
-        param!("nodes", 3..=8, default: 8,
+        param!("nodes", 3..=24, default: 8,
             label: ("Nodes", "节点数"),
             help: ("The nodes that store keys, before one joins.", "新节点加入之前，存放键的节点数。")),
         param!("copies", 1..=3, default: 2,
@@ -36,6 +40,7 @@ pub(super) static QUESTION: Question = Question {
         "Each key is stored on {copies} of {nodes} nodes.",
         "共有 {nodes} 个节点，每个键存放在其中 {copies} 个上。",
     ),
+    remark,
     corner: Text::new("Counted over 10,000 keys", "按 10,000 个键统计"),
     options: &[
         param!("scheme",
@@ -109,6 +114,17 @@ fn name(row: &Values, lang: Lang) -> RowName {
     RowName { phrase: say!(lang, "{}, {detail}", "{}，{detail}", title.to_lowercase()), title, detail }
 }
 
+fn remark(numbers: &Values, lang: Lang) -> Option<String> {
+    let nodes = numbers.get("nodes");
+    (nodes > RUN_NODES_MAX).then(|| {
+        say!(
+            lang,
+            "The figures count all {nodes} nodes. A run that plays has only {RUN_NODES_MAX}.",
+            "表中的数字统计了全部 {nodes} 个节点；播放的运行只有 {RUN_NODES_MAX} 个。"
+        )
+    })
+}
+
 fn objection(numbers: &Values, _: &Values) -> Option<Text> {
     if numbers.get("failed") >= numbers.get("nodes") {
         return Some(Text::new("Fewer nodes must fail than there are.", "故障节点数必须少于节点总数。"));
@@ -119,8 +135,11 @@ fn objection(numbers: &Values, _: &Values) -> Option<Text> {
 fn params(case: &Case) -> Params {
     // Ring 0 is the lesson's usual one, which a seed should not favour.
     let ring = (case.seed % u64::from(u16::MAX)) as i64 + 1;
-    let mut settings: Vec<Setting> =
-        vec![("nodes", case.numbers.get("nodes")), ("replicas", case.numbers.get("copies")), ("ring", ring)];
+    let mut settings: Vec<Setting> = vec![
+        ("nodes", case.numbers.get("nodes").min(RUN_NODES_MAX)),
+        ("replicas", case.numbers.get("copies")),
+        ("ring", ring),
+    ];
     match case.row.word("scheme").as_str() {
         "modulo" => settings.extend(given!["variant" = "modulo"]),
         "ring" => settings.push(("vnodes", case.row.get("points"))),
@@ -145,7 +164,7 @@ fn plan(case: &Case) -> Plan {
                 "这次运行存放了 {keys} 个键，随后 {spare} 加入。表中的数字统计的是按同样方式放置的 10,000 个键及其所有副本。画面上的百分比只统计第一个副本，所以可能不同。"
             )
         }
-        Trouble::NodesFail => add_failure(&mut script, &system, case.numbers.number("failed") as usize),
+        Trouble::NodesFail => add_failure(&mut script, &system, &case.numbers),
         _ => text!(
             "This run stores {keys} keys, and nothing fails. The figure counts 10,000 keys that are placed in the \
              same way, with all their copies.",
@@ -164,13 +183,17 @@ fn plan(case: &Case) -> Plan {
         until: END_AT,
         patience: Micros::ZERO,
         watch_from: from - Micros::from_ms(20),
-        caption,
+        caption: both(|lang| {
+            Vec::from_iter([caption.get(lang).to_owned()].into_iter().chain(remark(&case.numbers, lang)))
+                .join(lang.pick(" ", ""))
+        }),
         sites: Vec::new(),
     }
 }
 
 /// Crashes as many holders of the first key as can fail, and has that key read. Returns the caption.
-fn add_failure(script: &mut Script, system: &ConsistentHashing, failed: usize) -> Text {
+fn add_failure(script: &mut Script, system: &ConsistentHashing, numbers: &Values) -> Text {
+    let failed = numbers.number("failed") as usize;
     let (key, members) = (Key(0), Vec::from_iter((0..system.members).map(NodeId)));
     let mut victims = View::new(system, Members { epoch: 1, nodes: members.clone() }).replicas(key).to_vec();
     let is_fatal = failed >= victims.len();
@@ -185,7 +208,7 @@ fn add_failure(script: &mut Script, system: &ConsistentHashing, failed: usize) -
     }
     script.add(INCIDENT_AT, format!("request C1 get {key}"));
     let (last, others) = names.split_last().expect("at least two nodes fail");
-    let (nodes, en, zh) = (system.members, format!("{} and {last}", others.join(", ")), names.join("、"));
+    let (nodes, en, zh) = (numbers.get("nodes"), format!("{} and {last}", others.join(", ")), names.join("、"));
     let start = text!(
         "The figure tries every choice of {failed} of the {nodes} nodes, with 10,000 keys.",
         "表中的数字用 10,000 个键，检查了从 {nodes} 个节点中选 {failed} 个的每一种组合。"
@@ -205,7 +228,7 @@ fn add_failure(script: &mut Script, system: &ConsistentHashing, failed: usize) -
 }
 
 fn count(case: &Case, run: &Session) -> Ratio {
-    let system = This::protocol(run.params());
+    let system = ConsistentHashing { members: case.numbers.number("nodes") as u16, ..This::protocol(run.params()) };
     let whole = shares::KEYS * case.numbers.number("copies");
     match case.incident {
         Trouble::Join => Ratio { part: shares::moved_by_join(&system), whole },
@@ -249,8 +272,8 @@ fn theory(case: &Case) -> Option<Theory> {
         }
         (Trouble::NodesFail, "rendezvous") => theory(
             1.0,
-            "With so many keys, any choice of nodes holds all copies of some key.",
-            "键这么多时，任意一组节点都存有某个键的全部副本。",
+            "With so many keys, nearly any choice of nodes holds all copies of some key.",
+            "键这么多时，几乎任意一组节点都存有某个键的全部副本。",
         ),
         (Trouble::NodesFail, _) if failed == copies && (has_one_point || scheme == "modulo") => theory(
             // The divisor is the binomial coefficient.

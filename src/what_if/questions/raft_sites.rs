@@ -36,6 +36,7 @@ pub(super) static QUESTION: Question = Question {
          The client tries another server after {client_timeout_ms}.",
         "一条消息从一个机房到另一个机房需要 {between_ms}。客户端等待 {client_timeout_ms} 后改问另一台服务器。",
     ),
+    remark: |_, _| None,
     corner: SAVES_SERVED,
     options: &[
         param!("first", 0..=9, default: 3,

@@ -19,7 +19,7 @@ pub(super) static QUESTION: Question = Question {
     numbers: &[
         DELAY,
         // Near 100 ms, the seeds decide whether pre-vote saves a timeout of 150 ms.
-        param!("slow_ms", 1..=1_000 "ms", default: 150,
+        param!("slow_ms", 1..=3_000 "ms", default: 150,
             label: ("Time of a message on a slow network", "网络变慢时一条消息的耗时"),
             help: ("One way, on average. A few take several times as long.", "单程的平均耗时，少数消息要慢上好几倍。")),
         param!("away_ms", 500..=20_000 "ms", default: 2_000,
@@ -41,6 +41,7 @@ pub(super) static QUESTION: Question = Question {
         "Three Raft servers. A message takes {delay_ms}. The client tries another server after {client_timeout_ms}.",
         "三台 Raft 服务器。一条消息耗时 {delay_ms}。客户端等待 {client_timeout_ms} 后改问另一台服务器。",
     ),
+    remark: |_, _| None,
     corner: SAVES_SERVED,
     options: &[
         param!("timeout_ms", 20..=5_000 "ms", default: 500,

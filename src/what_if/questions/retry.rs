@@ -1,20 +1,18 @@
 //! Which retry policy? Many clients call one service that has a slow tail and a queue.
 
+mod traffic;
+
 use crate::i18n::{Lang, Text, say, text};
 use crate::protocols::retry::{OPS_MAX, SERVICE};
 use crate::sim::Micros;
 use crate::what_if::listing::RETRY;
-use crate::what_if::units::both;
+use crate::what_if::units::{both, two_digits};
 use crate::what_if::{Case, Clients, Count, Incident, Plan, Question, RowName, Script, Shows, Theory, Values};
 use crate::what_if::{Demand, Sweep, Trouble};
 use crate::what_if::{set_time, time};
 use kit::param;
+use traffic::{Service, TAIL_PERCENT};
 
-const TAIL_PERCENT: u64 = 5;
-/// The stage draws twenty clients well. The lesson takes ten times as many.
-const CLIENTS: (u64, u64) = (20, 200);
-/// With five trials, this is enough for a 99th percentile.
-const REQUESTS: u64 = 300;
 /// The longest backoff: the most that the lesson takes.
 const BACKOFF_MAX_MS: u64 = 60_000;
 
@@ -22,28 +20,28 @@ const BACKOFF_MAX_MS: u64 = 60_000;
 pub(super) static QUESTION: Question = Question {
     listed: &RETRY,
     numbers: &[
-        param!("call_ms", 5..=5_000 "ms", default: 80,
+        param!("call_ms", 1..=5_000 "ms", default: 80,
             label: ("Time of a call", "一次调用的耗时"),
             help: ("How long a worker needs for most calls.", "工作线程处理大多数调用所需的时间。")),
-        param!("slow_ms", 5..=30_000 "ms", default: 400,
+        param!("slow_ms", 1..=30_000 "ms", default: 400,
             label: ("Time of a slow call", "慢调用的耗时"),
             help: ("One call in twenty takes about this long.", "每二十次调用中有一次大约需要这么久。")),
         param!("busy", 5..=95 "%", default: 60,
             label: ("How busy the service is", "服务的繁忙程度"),
             help: ("The share of the workers’ time that first attempts need.", "首次尝试占用工作线程时间的比例。")),
-        param!("queue", 0..=500, default: 200,
+        param!("queue", 0..=10_000, default: 200,
             label: ("Length of the queue", "队列长度"),
             help: ("The service turns further calls away.", "再多的调用会被服务拒绝。")),
         param!("wait_ms", 50..=60_000 "ms", default: 2_000,
             label: ("How long users wait", "用户愿意等待的时间"),
             help: ("A later answer counts as a failure.", "更晚的答复算作失败。")),
-        param!("loss", 0..=50 "%", default: 5,
+        param!("loss", 0..=500 "‰", default: 50,
             label: ("Messages lost", "消息丢失率"),
-            help: ("Calls and answers are lost alike.", "调用和答复同样会丢失。")),
+            help: ("Calls and answers are lost alike. It may have one decimal, as in 0.1.", "调用和答复同样会丢失。可以有一位小数，例如 0.1。")),
         param!("freeze_ms", 10..=30_000 "ms", default: 1_000,
             label: ("Length of the freeze", "卡顿时长"),
             help: ("The runs spread it from 0.6 to 1.4 times this.", "各次运行取它的 0.6 到 1.4 倍。")),
-        param!("workers", 1..=64, default: 8,
+        param!("workers", 1..=1_000, default: 8,
             label: ("Workers", "工作线程数"),
             help: ("So many calls are served at once.", "同时处理这么多个调用。")),
         param!("refusal", 0..=100 "%", default: 20,
@@ -51,12 +49,13 @@ pub(super) static QUESTION: Question = Question {
             help: ("As a share of the time of a call.", "占一次调用耗时的比例。")),
     ],
     sentence: Text::new(
-        "A call takes {call_ms}, and 1 in 20 takes {slow_ms}. The service is {busy} busy, and queues {queue} calls.",
-        "一次调用耗时 {call_ms}，每 20 次中有 1 次耗时 {slow_ms}。服务的繁忙程度是 {busy}，队列能容纳 {queue} 个调用。",
+        "A call takes {call_ms}, and 1 in 20 takes {slow_ms}. The service has {workers} workers, is {busy} busy, and queues {queue} calls.",
+        "一次调用耗时 {call_ms}，每 20 次中有 1 次耗时 {slow_ms}。服务有 {workers} 个工作线程，繁忙程度是 {busy}，队列能容纳 {queue} 个调用。",
     ),
+    remark,
     corner: Text::new("Requests served within {wait_ms}", "在 {wait_ms} 内得到处理的请求"),
     options: &[
-        param!("timeout_ms", 5..=30_000 "ms", default: 1_000,
+        param!("timeout_ms", 5..=60_000 "ms", default: 1_000,
             label: ("Timeout", "超时"),
             help: ("How long a client waits for each attempt.", "客户端为每次尝试等待多久。")),
         param!("attempts", 1..=10, default: 3,
@@ -125,6 +124,12 @@ pub(super) static QUESTION: Question = Question {
             "客户端会接受之前某次尝试迟到的答复；用户不再等待时，它就停止尝试。等待时间带完全抖动。没有降级。幂等键保证重试是安全的。",
         ),
         Text::new(
+            "If a run would have thousands of requests, it simulates fewer workers and a shorter queue, and in a freeze \
+             perhaps longer calls. The service stays as busy, and a full queue takes as long. The run says so when it plays.",
+            "如果一次运行会有成千上万个请求，就改为模拟较少的工作线程和较短的队列；卡顿时还可能加长每次调用。\
+             服务的繁忙程度不变，处理完整个队列所需的时间也不变。播放运行时会注明这一点。",
+        ),
+        Text::new(
             "If a row has a retry budget, it is gRPC’s. Each client has a reserve of five failures before it applies.",
             "如果某一行设了重试预算，它采用 gRPC 的做法。每个客户端有五次失败的余量，用完后预算才起作用。",
         ),
@@ -154,9 +159,12 @@ fn name(row: &Values, lang: Lang) -> RowName {
     if row.get("breaker") > 0 {
         detail += lang.pick(", breaker", "，有断路器");
     }
+    // In a sentence, this tells the row from the same one with a budget.
+    let lacks =
+        if row.get("attempts") > 1 && row.get("budget") == 0 { lang.pick(", no budget", "，无预算") } else { "" };
     RowName {
         title: say!(lang, "Timeout {timeout}", "超时 {timeout}"),
-        phrase: say!(lang, "a timeout of {timeout}, with {detail}", "超时 {timeout}，{detail}"),
+        phrase: say!(lang, "a timeout of {timeout}, with {detail}{lacks}", "超时 {timeout}，{detail}{lacks}"),
         detail,
     }
 }
@@ -175,39 +183,38 @@ fn objection(numbers: &Values, row: &Values) -> Option<Text> {
     None
 }
 
-/// The service and its traffic.
-struct Traffic {
-    /// The mean time of a call, with the slow ones.
-    call: Micros,
-    /// The mean time between two requests.
-    gap: Micros,
+/// The least time after which a client stops waiting for a call.
+fn shortest_wait_ms(Case { numbers, row, .. }: &Case) -> u64 {
+    let waits = [numbers.number("wait_ms"), row.number("timeout_ms"), row.number("hedge_ms")];
+    waits.into_iter().filter(|ms| *ms > 0).min().expect("users wait")
 }
 
-impl Traffic {
-    fn of(numbers: &Values) -> Self {
-        let (usual, slow) = (numbers.ms("call_ms"), numbers.ms("slow_ms"));
-        let call = Micros(usual.0 + (slow - usual).0 * TAIL_PERCENT / 100);
-        Self { call, gap: Micros(100 * call.0 / (numbers.number("workers") * numbers.number("busy"))) }
-    }
+fn remark(numbers: &Values, lang: Lang) -> Option<String> {
+    let own = Service::of(numbers);
+    let rate = two_digits(own.rate());
+    let is_smaller = Service::simulated(numbers, Trouble::Freeze, numbers.number("wait_ms")) != own;
+    let smaller = if is_smaller {
+        lang.pick(
+            " Some runs simulate a smaller service with the same ratios.",
+            "有些运行模拟的是比例相同、规模较小的服务。",
+        )
+    } else {
+        ""
+    };
+    Some(say!(lang, "That is {rate} requests per second.{smaller}", "也就是每秒 {rate} 个请求。{smaller}"))
+}
 
-    /// The lesson's settings for it. `lifetime` is the longest that a request stays open.
-    fn settings(&self, lifetime: Micros) -> String {
-        // On average, each client stays a quarter below its limit of open requests. It asks at least once a minute,
-        // and so seldom that whole milliseconds are exact enough.
-        let period_min = (4 * lifetime.0 / (3 * OPS_MAX as u64)).max(50_000);
-        let clients = period_min.div_ceil(self.gap.0).clamp(CLIENTS.0, CLIENTS.1).min(60_000_000 / self.gap.0).max(1);
-        format!("clients={clients} ask_every_ms={}", (clients * self.gap.0 + 500) / 1000)
+/// Says how a run's service differs from the user's, if it does.
+fn difference(numbers: &Values, simulated: Service, lang: Lang) -> String {
+    if simulated == Service::of(numbers) {
+        return String::new();
     }
-
-    /// How long requests are counted after a freeze begins. Without retries, the service would have caught up after
-    /// half of that, so a row that still fails in the last quarter has kept it overloaded.
-    fn window_after_freeze(&self, numbers: &Values) -> Micros {
-        let longest = numbers.ms("freeze_ms").0 * 7 / 5;
-        let backlog = longest.min(numbers.number("queue") * self.gap.0);
-        let busy = numbers.number("busy");
-        let caught_up = longest + backlog * busy / (100 - busy);
-        Micros(2 * caught_up)
-    }
+    let (workers, queue, call) = (simulated.workers, simulated.queue, set_time(simulated.call_ms as i64));
+    say!(
+        lang,
+        " The service is smaller than yours, but as busy: it has {workers} workers, calls of {call} and a queue of {queue}.",
+        "这里的服务比你的小，但同样繁忙：有 {workers} 个工作线程，一次调用耗时 {call}，队列长 {queue}。"
+    )
 }
 
 /// The longest that a request stays open: until its attempts are used up, or its user stops waiting.
@@ -217,18 +224,17 @@ fn lifetime(Case { numbers, row, .. }: &Case) -> Micros {
     Micros::from_ms(attempts * row.number("timeout_ms") + backoffs.sum::<u64>()).min(numbers.ms("wait_ms"))
 }
 
-fn settings(case: &Case, traffic: &Traffic) -> String {
+fn settings(case: &Case, service: Service) -> String {
     let Case { numbers, row, .. } = case;
     let budget = match row.get("budget") {
         0 => "budget=none".to_owned(),
         percent => format!("budget=tokens budget_percent={percent}"),
     };
-    let [workers, queue, call_ms, slow_ms, wait_ms] =
-        ["workers", "queue", "call_ms", "slow_ms", "wait_ms"].map(|key| numbers.number(key));
+    let (Service { workers, queue, call_ms, slow_ms, .. }, wait_ms) = (service, numbers.number("wait_ms"));
     let [timeout_ms, attempts, backoff_ms] = ["timeout_ms", "attempts", "backoff_ms"].map(|key| row.number(key));
     let (hedge_ms, refusal) = (row.get("hedge_ms"), numbers.get("refusal"));
     let breaker = if row.get("breaker") > 0 { "count" } else { "none" };
-    let (clients, tail_ms) = (traffic.settings(lifetime(case)), slow_ms.saturating_sub(call_ms));
+    let (clients, tail_ms) = (service.clients(lifetime(case)), slow_ms - call_ms);
     format!(
         "{clients} workers={workers} queue={queue} service_ms={call_ms} tail_percent={TAIL_PERCENT} tail_ms={tail_ms} \
          latency_ms=1 deadline_ms={wait_ms} timeout_ms={timeout_ms} attempts={attempts} base_ms={backoff_ms} \
@@ -237,15 +243,16 @@ fn settings(case: &Case, traffic: &Traffic) -> String {
 }
 
 fn plan(case: &Case) -> Plan {
-    let (traffic, lifetime) = (Traffic::of(&case.numbers), lifetime(case));
+    let (service, lifetime) =
+        (Service::simulated(&case.numbers, case.incident, shortest_wait_ms(case)), lifetime(case));
     // Requests are counted once the queue is as full as usual, and retries have joined the traffic.
-    let settled = Micros(10 * traffic.call.0);
+    let settled = Micros(10 * service.call().0);
     let from = settled + lifetime;
-    let mut window = Micros(REQUESTS * traffic.gap.0);
+    let window = service.window(&case.numbers, case.incident);
     let mut script = Script::default();
     let incident = match case.incident {
         Trouble::Loss => {
-            let loss = case.numbers.get("loss");
+            let loss = case.numbers.word("loss");
             script.add(settled, format!("loss all {loss}%"));
             text!("The network loses {loss} % of all messages.", "网络丢失 {loss}% 的消息。")
         }
@@ -254,7 +261,6 @@ fn plan(case: &Case) -> Plan {
             let length = case.spread(Micros(freeze.0 / 2), Micros(freeze.0 * 3 / 2));
             script.add(from, "pause S");
             script.add(from + length, "resume S");
-            window = window.max(traffic.window_after_freeze(&case.numbers));
             let length = time(length);
             text!("In this run, the service freezes for {length}.", "在这次运行中，服务卡顿了 {length}。")
         }
@@ -264,15 +270,20 @@ fn plan(case: &Case) -> Plan {
     let can_overload = case.row.number("attempts") * case.numbers.number("busy") >= 100;
     Plan {
         lesson: "retry",
-        settings: settings(case, &traffic),
+        settings: settings(case, service),
         script,
         clients: Clients::Automatic { service: SERVICE, open_max: OPS_MAX, can_overload },
         from,
         until: from + window,
         patience: lifetime,
-        watch_from: from - traffic.call,
+        watch_from: from - service.call(),
         caption: both(|lang| {
-            say!(lang, "{} Requests are counted for {span}.", "{}统计的是 {span} 内的请求。", incident.get(lang))
+            let (incident, difference) = (incident.get(lang), difference(&case.numbers, service, lang));
+            say!(
+                lang,
+                "{incident} Requests are counted for {span}.{difference}",
+                "{incident}统计的是 {span} 内的请求。{difference}"
+            )
         }),
         sites: Vec::new(),
     }
@@ -289,7 +300,7 @@ fn theory(case: &Case) -> Option<Theory> {
         return None;
     }
     let attempts = row.number("attempts").min((wait_ms - call_ms).div_ceil(timeout_ms));
-    let arrives = 1.0 - loss as f64 / 100.0;
+    let arrives = 1.0 - loss as f64 / 1000.0;
     let attempt_fails = 1.0 - arrives * arrives;
     let value = 1.0 - attempt_fails.powi(attempts as i32);
     // A request makes `value / arrives²` attempts, and a share `arrives` of them reaches the service.

@@ -16,7 +16,7 @@ pub(super) const WAIT: Param = param!("wait_ms", 50..=30_000 "ms", default: 2_00
     help: ("A later answer counts as a failure.", "更晚的答复算作失败。"));
 
 #[rustfmt::skip]
-pub(super) const DELAY: Param = param!("delay_ms", 1..=200 "ms", default: 10,
+pub(super) const DELAY: Param = param!("delay_ms", 1..=500 "ms", default: 10,
     label: ("Time of a message", "一条消息的耗时"),
     help: ("One way, on average: half of what ping shows.", "单程的平均耗时，即 ping 值的一半。"));
 

@@ -19,11 +19,12 @@ fn printed(args: &[&str]) -> String {
 #[test]
 fn the_list_says_what_each_question_takes() {
     let list = printed(&[]);
-    assert!(list.starts_with("retry  Which retry policy?\n    --param call_ms=80  (5 to 5000 ms)"), "{list}");
+    assert!(list.starts_with("retry  Which retry policy?\n    --param call_ms=80  (1 to 5000 ms)"), "{list}");
     assert!(
         list.contains("\n    --row timeout_ms,attempts,backoff_ms,budget,hedge_ms,breaker\n        timeout_ms=1000"),
         "{list}"
     );
+    assert!(list.contains("--param loss=5  (0 to 50 %)"), "{list}");
     let (listed, _) = json(&["what-if"]);
     assert_eq!(listed["questions"].as_array().map(Vec::len), Some(QUESTIONS.len()));
     assert_eq!(listed["questions"][0]["settings"][1]["key"], "attempts");
@@ -65,7 +66,10 @@ fn options_a_copied_address_and_one_core_give_the_same_table() {
     let output = run_with_stdin(program().env("RAYON_NUM_THREADS", "1").args(["what-if", copied, "--json"]), b"");
     assert_eq!(serde_json::from_slice::<Value>(&output.stdout).expect("it is JSON"), table);
     let other = "#/what-if/retry?workers=2&row=5,5&seed=3";
-    assert_eq!(json(&["what-if", other, "--param", "workers=1", "--row", "300,1", "--seed", "7"]).0, table);
+    assert_eq!(
+        json(&["what-if", other, "--param", "wait_ms=2s", "--param", "workers=1", "--row", "300,1", "--seed", "7"]).0,
+        table
+    );
 }
 
 #[test]
@@ -90,7 +94,7 @@ fn a_cell_that_was_not_measured_says_why_and_changes_the_exit_status() {
         assert!(text(&output.stderr).contains("cells could not be measured"), "{numbers}");
     };
     check("slow_ms=10", 2, "A slow call cannot be faster");
-    check("workers=64&call_ms=5&slow_ms=5&freeze_ms=30000", 3, "A run would");
+    check("workers=64&call_ms=1&slow_ms=1&freeze_ms=30000&row=5,10,1", 3, "A run would");
 }
 
 #[test]
@@ -113,9 +117,9 @@ fn bad_input_is_named_and_never_replaced() {
         assert_args_refused(&[vec!["what-if"], line.split(' ').collect()].concat(), expect);
     };
     check("retyr", "there is no question `retyr`; did you mean `retry`?");
-    check("#/what-if/retry?queue=9999", "(queue) takes a whole number from 0 to 500, and not “9999”");
+    check("#/what-if/retry?queue=99999", "(queue) takes a whole number from 0 to 10000, and not “99999”");
     check("retry --param qeue=20", "did you mean `queue`?");
-    check("retry --param queue=-1", "`queue` cannot be `-1`");
+    check("retry --param queue=-1", "(queue) takes a whole number");
     check(
         "retry --param attempts=2",
         "write the rows as `--row timeout_ms,attempts,backoff_ms,budget,hedge_ms,breaker`",

@@ -61,7 +61,7 @@ fn what_is_wrong_is_named_with_what_is_shown_instead() {
         assert!(said.len() == 1 && said[0].contains(expected), "{query}: {said:?}");
         assert_eq!((reading.table, reading.cell), (table("retry"), None));
     };
-    check("queue=501", "(queue) takes a whole number from 0 to 500, and not “501”. The table uses 200.");
+    check("queue=10001", "(queue) takes a whole number from 0 to 10000, and not “10001”. The table uses 200.");
     check("queue=!", "and not “!”");
     check("quue=20", "no number “quue”");
     check("row=300,11", "(attempts) takes a whole number from 1 to 10, and not “11”. That row is left out.");

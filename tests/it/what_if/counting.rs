@@ -107,9 +107,9 @@ fn load_counts_every_call_to_the_service_and_no_other_message() {
 
 #[test]
 fn a_run_beyond_a_limit_or_a_range_says_so() {
-    let table = table("retry?call_ms=5&slow_ms=5&workers=16&freeze_ms=30000&row=100,1");
-    assert!(reason(table.run(place(&table, 0, "freeze"), 0, &find)).contains("Try fewer workers"));
-    assert!(reason(probe(|_| retry_plan("workers=65", &[]))).contains("workers=65"));
+    let table = table("retry?call_ms=1&slow_ms=1&workers=16&freeze_ms=30000&row=5,1");
+    assert!(reason(table.run(place(&table, 0, "freeze"), 0, &find)).contains("Try a shorter incident"));
+    assert!(reason(probe(|_| retry_plan("workers=65", &[]))).contains("too extreme"));
 }
 
 #[test]

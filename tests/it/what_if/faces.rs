@@ -205,7 +205,7 @@ fn no_row_is_named_before_the_last_trial_and_one_that_is_not_measured_is_left_ou
     }
     assert_eq!(face(&results, 1, "freeze").large, "not measured");
     assert_eq!(results.safest(), Some(Safest::Rows(vec![0])));
-    assert!(sentence(&results).ends_with("Rows that were not measured are left out."));
+    assert!(sentence(&results).ends_with("Rows that were not measured are not considered."));
     assert!(results.csv(&|_| String::new(), Lang::En).ends_with(",freeze,,,,,,,,,,,,,Too long.\n"));
     assert_eq!(done.changed_to(table("retry?queue=20&row=2000,1")).progress(), 0);
 }

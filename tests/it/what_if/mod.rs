@@ -13,5 +13,6 @@ mod raft_timeout;
 mod random;
 mod released;
 mod retry;
+mod scale;
 mod sweep;
 mod verdicts;

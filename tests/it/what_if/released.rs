@@ -2,7 +2,7 @@
 
 use super::common::find;
 use netsplit::sim::digest_hex;
-use netsplit::what_if::{Table, Values, question};
+use netsplit::what_if::{Table, Values, question, word};
 
 /// A row has an address, and what it opens: the cell's row and incident, the seed, the numbers, and each row's settings.
 const ADDRESSES: &str = include_str!("../released/what-if-0.2.0.txt");
@@ -11,7 +11,7 @@ const RUNS: &str = include_str!("../released/what-if-runs-0.2.0.txt");
 
 /// Whether the values begin with the released ones. A later release may have more.
 fn begins_with(values: &Values, released: &str) -> bool {
-    let present = Vec::from_iter(values.iter().map(|(spec, value)| format!("{}={}", spec.key, spec.word(value))));
+    let present = Vec::from_iter(values.iter().map(|(spec, value)| format!("{}={}", spec.key, word(spec, value))));
     present.iter().take(released.split(',').count()).eq(released.split(','))
 }
 

@@ -14,7 +14,7 @@ fn verdict(address: &str) -> (Vec<usize>, String) {
 #[test]
 fn a_row_whose_reads_can_be_old_or_that_stays_overloaded_is_never_named() {
     let (rows, said) = verdict("quorums?row=3,2,2&row=5,3,1");
-    assert!(rows == [0] && said.contains("can survive “Two are down”") && said.contains("left out"), "{said}");
+    assert!(rows == [0] && said.contains("can survive “Two are down”") && said.contains("not considered"), "{said}");
     let (rows, said) = verdict("retry?freeze_ms=1500&row=1000,3,200&row=300,3,200");
     assert!(rows.is_empty() && said.contains("overloaded"), "{said}");
 }

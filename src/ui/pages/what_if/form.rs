@@ -5,7 +5,7 @@ use super::view::View;
 use crate::i18n::{Text, say};
 use crate::session::{Param, ParamKind};
 use crate::ui::widgets::param_field;
-use crate::what_if::{Piece, Table, Values, amount, pieces};
+use crate::what_if::{Piece, Table, Values, amount, pieces, shown, word};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -39,10 +39,7 @@ impl Field {
     }
 
     fn unit(self) -> &'static str {
-        match self.spec.kind {
-            ParamKind::Range(_, _, unit) | ParamKind::Span(_, _, unit) => unit,
-            _ => "",
-        }
+        if let ParamKind::Range(_, _, unit) = shown(self.spec).kind { unit } else { "" }
     }
 
     /// The id of a text about it, in one of the page's forms.
@@ -122,7 +119,10 @@ pub fn sentence(view: &View) -> Html {
     let refusals = view.page.typing.0.iter().filter_map(|typed| refusal(view, typed.field, SENTENCE));
     html! {
         <div class="what-if__numbers">
-            <p key={question.listed.id}>{ for pieces(question, &question.sentence, view.lang).into_iter().map(piece) }</p>
+            <p key={question.listed.id}>
+                <>{ for pieces(question, &question.sentence, view.lang).into_iter().map(piece) }</>
+                { " " }<span data-role="remark">{ view.table().remark(view.lang) }</span>
+            </p>
             <div key="refusals">{ for refusals }</div>
         </div>
     }
@@ -152,7 +152,7 @@ pub fn labelled(view: &View, field: Field) -> Html {
 
 fn input(view: &View, field: Field, form: &str) -> Html {
     let (spec, typing) = (field.spec, &view.page.typing);
-    let text = typing.of(field).map_or_else(|| spec.word(field.value(view.table())), |typed| typed.text.clone());
+    let text = typing.of(field).map_or_else(|| word(spec, field.value(view.table())), |typed| typed.text.clone());
     let digits = text.chars().count().clamp(2, 7);
     let is_refused = typing.refused(field).is_some();
     let is_inline = form == SENTENCE;
@@ -173,7 +173,7 @@ fn input(view: &View, field: Field, form: &str) -> Html {
     let is_alone = !is_inline && matches!(view.page.form, Some(Form::Number(_)));
     // A field of the type `number` would hide a malformed text from the page.
     html! {
-        <input type="text" inputmode={matches!(spec.kind, ParamKind::Range(..)).then_some("numeric")}
+        <input type="text" inputmode={if field.unit() == "%" { "decimal" } else { "numeric" }}
             autocomplete="off" ~style={format!("--digits: {digits}")}
             aria-label={is_inline.then(|| name.trim_end().to_owned())}
             title={is_inline.then(|| spec.help.get(view.lang))}
