@@ -120,17 +120,17 @@ impl Table {
             table.rows = default_rows(question);
         }
         let cell = cell.and_then(|word| table.read_cell(&word).map_err(|complaint| complaints.push(complaint)).ok());
-        Reading { table, cell, complaints }
+        Reading { table, cell, complaints: kit::distinct(complaints) }
     }
 
     fn take(&mut self, key: &str, word: &str) -> Result<(), Complaint> {
         let left_out = |wrong| Complaint { wrong, instead: Text::new("It is left out.", "已将它略去。") };
         if key == "row" {
             if self.rows.len() == ROWS_MAX {
-                return Err(left_out(text!(
-                    "A table has at most {ROWS_MAX} rows, so “{word}” has no room.",
-                    "一张表最多 {ROWS_MAX} 行，放不下“{word}”。"
-                )));
+                return Err(Complaint {
+                    wrong: text!("A table has at most {ROWS_MAX} rows.", "一张表最多 {ROWS_MAX} 行。"),
+                    instead: Text::new("The further rows are left out.", "已略去多出的行。"),
+                });
             }
             let instead = Text::new("That row is left out.", "已略去这一行。");
             self.rows.push(read_row(self.question, word).map_err(|wrong| Complaint { wrong, instead })?);

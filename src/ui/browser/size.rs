@@ -6,6 +6,14 @@ use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
 use yew::prelude::*;
 
+/// The present size of an element. `None` if it is out of sight.
+pub(in crate::ui) fn size_of_element(element: &Element) -> Option<Point> {
+    let area = element.get_bounding_client_rect();
+    // Rounded down, so that a drawing of this size is never made smaller.
+    let (x, y) = (libm::floor(area.width()), libm::floor(area.height()));
+    (x > 0.0 && y > 0.0).then_some(Point { x, y })
+}
+
 /// Tells the size of an element before it is first painted and whenever it changes, for as long as this is kept.
 pub(in crate::ui) struct Watch {
     observer: ResizeObserver,
@@ -16,12 +24,9 @@ impl Watch {
     pub(in crate::ui) fn new(element: Element, on_size: Callback<Point>) -> Option<Self> {
         let watched = element.clone();
         let tell = Closure::<dyn FnMut()>::new(move || {
-            let area = watched.get_bounding_client_rect();
-            // Rounded down, so that a drawing of this size is never made smaller.
-            let (x, y) = (libm::floor(area.width()), libm::floor(area.height()));
-            // An element that is out of sight has no size, and keeps its last.
-            if x > 0.0 && y > 0.0 {
-                on_size.emit(Point { x, y });
+            // An element that is out of sight keeps its last size.
+            if let Some(size) = size_of_element(&watched) {
+                on_size.emit(size);
             }
         });
         let observer = ResizeObserver::new(tell.as_ref().unchecked_ref()).ok()?;

@@ -171,7 +171,8 @@ pub fn StoryColumn(props: &Props) -> Html {
             <Tabs label={strings.story} tabs={bar} selected={index} {on_select}>
                 { content }
             </Tabs>
-            { PROGRESS_SLOT.get().map(|progress| (progress.solved_line)(props)) }
+            // Always one child, or Yew would build the tabs and their fields anew when the chunk arrives.
+            <>{ PROGRESS_SLOT.get().map(|progress| (progress.solved_line)(props)) }</>
         </div>
     }
 }

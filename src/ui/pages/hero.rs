@@ -10,14 +10,16 @@ use super::challenges::CHALLENGES_SLOT;
 use crate::checks::Verdict;
 use crate::i18n::Lang;
 use crate::lessons::Opening;
-use crate::scene::SceneMessage;
+use crate::scene::{Point, SceneMessage};
 use crate::session::Session;
 use crate::sim::{Input, Micros};
 use crate::strings::HomeStrings;
 use crate::ui::browser::animation::{Frames, Pace, STEPS_PER_FRAME, reduced_motion};
 use crate::ui::browser::chunks::{Chunk, saves_data};
 use crate::ui::browser::deferred::{Deferred, is_beginning};
+use crate::ui::browser::focus::find;
 use crate::ui::browser::site_url;
+use crate::ui::browser::size::size_of_element;
 use crate::ui::model::challenge::setup;
 use crate::ui::model::route::challenge_hash;
 use crate::ui::site::challenge_progress::{progress, record, set_repair_due};
@@ -118,6 +120,8 @@ pub struct Hero {
     frames: Frames,
     pace: Pace,
     button: NodeRef,
+    /// The size of the pre-rendered stage that this one replaces.
+    first_size: Option<Point>,
 }
 
 impl Component for Hero {
@@ -136,11 +140,14 @@ impl Component for Hero {
             frames: Frames::new(move |frame_ms| link.send_message(Msg::Frame(frame_ms))),
             pace: Pace::default(),
             button: NodeRef::default(),
+            first_size: None,
         };
         hero.start(Phase::Paying, ctx.props().lang);
         // The pre-rendered page already shows the waiting reply.
         if is_beginning() && site_url::is_prerendered() {
             hero.skip(ctx.props().lang);
+            // The stage's own guess is three times as high, so the drawing would shrink until it is measured.
+            hero.first_size = find(".hero .stage").as_ref().and_then(size_of_element);
         }
         hero
     }
@@ -205,7 +212,7 @@ impl Component for Hero {
             <figure class={classes!("glimpse", is_broken.then_some("glimpse--broken"))}>
                 <div class="stage">
                     <Deferred><Stage staging={self.staging.clone()} {resting} {lang} painter={self.painter.clone()} {named} is_compact=true
-                        on_pick={ctx.link().callback(Msg::Pick)} /></Deferred>
+                        first_size={self.first_size} on_pick={ctx.link().callback(Msg::Pick)} /></Deferred>
                 </div>
                 <figcaption>
                     <p role="status">{ caption(HomeStrings::of(lang), self.phase) }</p>

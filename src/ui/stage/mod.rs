@@ -103,6 +103,9 @@ pub struct StageProps {
     /// The size above which the drawing is magnified, in place of the usual one.
     #[prop_or_default]
     pub reference_size: Option<Point>,
+    /// The size at which it is drawn until it has been measured, in place of a guess.
+    #[prop_or_default]
+    pub first_size: Option<Point>,
     /// True for a low stage that keeps the size of its letters, and leaves out the nodes that stand aside.
     #[prop_or_default]
     pub is_compact: bool,
@@ -176,7 +179,7 @@ impl Component for Stage {
         let mut stage = Self {
             svg: NodeRef::default(),
             watch: None,
-            size: if is_narrow { PHONE_SIZE } else { LAPTOP_SIZE },
+            size: ctx.props().first_size.unwrap_or(if is_narrow { PHONE_SIZE } else { LAPTOP_SIZE }),
             layout: if ctx.props().is_compact { Layout::compact() } else { Layout::default() },
             board: Rc::default(),
             marks: DrawnMarks::default(),

@@ -209,7 +209,10 @@ fn saving_and_reloading(case: &Case) -> Plan {
     };
     Plan {
         lesson: "quorum-replication",
-        settings: format!("nodes={n} r={r} w={w} clients=1 compare_ms=0 op_timeout_ms={timeout_ms} story=overlap"),
+        settings: format!(
+            "nodes={n} r={r} w={w} clients=1 compare_ms=0 op_timeout_ms={timeout_ms} latency_ms={} story=overlap",
+            delay.as_ms()
+        ),
         script,
         clients: Clients::Scripted {
             dues: (1..=SAVES).flat_map(save_and_reload).collect(),

@@ -114,7 +114,11 @@ fn largest(row: &Values) -> Vec<u64> {
 fn name(row: &Values, lang: Lang) -> RowName {
     let sizes: Vec<String> = sites(row).iter().map(|site| site.len().to_string()).collect();
     let (servers, sites) = (server_count(row), sizes.len());
-    let title = if sizes.is_empty() { "0".to_owned() } else { sizes.join(" + ") };
+    let title = match sites {
+        0 => say!(lang, "No site", "没有机房"),
+        1 => say!(lang, "One site", "一个机房"),
+        _ => sizes.join(" + "),
+    };
     let detail = match (servers, sites) {
         (0, _) => say!(lang, "no servers", "没有服务器"),
         (1, _) => say!(lang, "one server", "一台服务器"),

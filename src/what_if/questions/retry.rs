@@ -262,7 +262,10 @@ fn plan(case: &Case) -> Plan {
             script.add(from, "pause S");
             script.add(from + length, "resume S");
             let length = time(length);
-            text!("In this run, the service freezes for {length}.", "在这次运行中，服务卡顿了 {length}。")
+            text!(
+                "In this run, the service freezes for {length}. It refuses nothing meanwhile, so more calls can wait than its queue holds.",
+                "在这次运行中，服务卡顿了 {length}。卡顿期间它不会拒绝调用，所以等待的调用可能比队列能容纳的还多。"
+            )
         }
         _ => Text::new("Nothing goes wrong, but some calls are slow.", "没有故障，只是有些调用比较慢。"),
     };

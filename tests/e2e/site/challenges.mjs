@@ -42,6 +42,9 @@ export default {
     assert.match(await page.textContent('#announcer'), /Solved: One payment is charged twice/);
     assert.deepEqual(await findings(page), []);
 
+    await page.reload();
+    await heading(page, 'This run breaks it');
+
     const patch = (hasText) => page.locator('[data-role=patch]', { hasText });
     await tap(visit.button('Now repair it'));
     assert.match(await patch('Wait longer').locator('del').textContent(), /wait 250 ms/);

@@ -116,6 +116,11 @@ export default {
     await page.getByRole('columnheader', { name: /takes 300 ms/ }).waitFor();
     assert.equal(await hash(page), `#/what-if/quorums?lag_ms=300&${rows.replace('&row=3,4,1', '')}&lang=en`);
 
+    for (const [title, header] of [['Which retry policy?', /freezes/], ['Which N, R and W?', /takes 300 ms/]]) {
+      await role(page, 'questions').getByRole('button').tap();
+      await page.getByRole('link', { name: title }).tap();
+      await page.getByRole('columnheader', { name: header }).waitFor();
+    }
     await role(page, 'questions').getByRole('button').tap();
     await page.getByRole('link', { name: 'How many modules should vote?' }).tap();
     await page.getByText('netsplit measure voting-nmr').waitFor({ state: 'attached' });

@@ -69,6 +69,6 @@ fn what_is_wrong_is_named_with_what_is_shown_instead() {
     check("row=300,3,200,0,0,on,1", "A row is written as timeout_ms,attempts,backoff_ms,budget,hedge_ms,breaker.");
     check("seed=-1", "and not “-1”");
     check("cell=6.1", "no cell “6.1”");
-    let crowded = read(&"row=300&".repeat(7));
+    let crowded = read(&Vec::from_iter((300..600).map(|ms| format!("row={ms}"))).join("&"));
     assert_eq!((crowded.table.rows.len(), crowded.complaints.len()), (6, 1));
 }

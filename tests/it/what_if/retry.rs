@@ -58,7 +58,9 @@ fn the_service_is_as_busy_as_asked_whatever_its_size() {
 fn trials_spread_the_freeze_and_say_how_long_they_count() {
     let table = table("retry");
     for (trial, length) in (0..).zip(["600 ms", "800 ms", "1 s", "1.2 s", "1.4 s"]) {
-        let caption = format!("In this run, the service freezes for {length}. Requests are counted for 7 s.");
+        let caption = format!(
+            "In this run, the service freezes for {length}. It refuses nothing meanwhile, so more calls can wait than its queue holds. Requests are counted for 7 s."
+        );
         assert_eq!(table.plan(place(&table, 0, "freeze"), trial).caption.get(Lang::En), caption);
     }
 }

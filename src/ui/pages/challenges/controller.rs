@@ -105,6 +105,8 @@ pub struct Controller {
     pub warning: Option<Warning>,
     /// The solution that came with the address.
     pub dare: Option<Attempt>,
+    /// The address came with this solution, which anybody may have made.
+    pub is_given: bool,
     pub staging: Rc<Staging>,
     pub harm: Harm,
     pub names: PlainNames,
@@ -128,6 +130,7 @@ impl Component for Controller {
         let warning = refusal.map(Warning::Link);
         let mut page = Self {
             dare,
+            is_given: links.run.is_some() && attempt.is_solved(),
             names: PlainNames::default(),
             harm: Harm::default(),
             attempt,
@@ -180,6 +183,7 @@ impl Component for Controller {
                 self.press(msg, ctx.props().opening, lang);
             }
         }
+        self.is_given &= self.attempt.is_solved();
         self.draw(lang);
         true
     }

@@ -102,6 +102,8 @@ impl Controller {
         let (lang, system) = (ctx.props().prefs.lang(), self.attempt.system);
         let heading = match system.patch {
             _ if system.challenge.patches.is_empty() => lang.pick("Solved", "已完成"),
+            None if self.is_given => lang.pick("This run breaks it", "这次运行把它弄坏了"),
+            Some(_) if self.is_given => lang.pick("This run breaks the patch too", "这次运行连补丁也弄坏了"),
             None => lang.pick("You broke it", "你把它弄坏了"),
             Some(_) => lang.pick("You broke the patch too", "你连补丁也弄坏了"),
         };

@@ -142,7 +142,8 @@ fn chooser(course: &EditedCourse, open: &Callback<String>, lang: Lang) -> Html {
                 </label>
             </div>
             <p id="help-earlier" class="field__help" role="status">{ help }</p>
-            { course.warning(lang) }
+            // Always one child, or Yew would build the field above anew when a pasted link brings a warning.
+            <>{ course.warning(lang) }</>
             if let Some(onclick) = take_last { <button type="button" class="btn" {onclick}>{ lab.teach_last_course }</button> }
         </div>
     }

@@ -68,6 +68,8 @@ pub struct Controller {
     pub cell: Option<Place>,
     /// The results from the moment when that cell was final. Later trials of other cells do not disturb its dialog.
     pub watched: Option<Rc<Results>>,
+    /// The last table of each question that the reader has left.
+    pub left: Vec<Table>,
     way_back: Option<WayBack>,
     /// The row that *Add your own* copies, if it is not the last.
     opened_row: Option<usize>,
@@ -92,6 +94,7 @@ impl Component for Controller {
             form: None,
             cell,
             watched: None,
+            left: Vec::new(),
             way_back: None,
             opened_row: None,
             focus_next: None,
@@ -189,6 +192,9 @@ impl Controller {
         let Reading { table, cell, complaints } = address::read(&site_url::asked());
         let way_back = self.way_back.take();
         if table != *self.filling.table() {
+            let shown = self.filling.table();
+            self.left.retain(|it| it.question.listed.id != shown.question.listed.id);
+            self.left.push(shown.clone());
             self.filling.change_to(table);
             self.typing = Typing::default();
             self.opened_row = None;

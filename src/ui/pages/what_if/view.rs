@@ -17,6 +17,9 @@ use crate::what_if::{Complaint, Place, ROWS_MAX, Table};
 use yew::html::Scope;
 use yew::prelude::*;
 
+/// Further complaints about an address are only counted.
+const COMPLAINTS_MAX: usize = 4;
+
 /// What every part of the page is drawn from.
 pub struct View<'a> {
     pub page: &'a Controller,
@@ -58,8 +61,10 @@ impl View<'_> {
     fn title(&self) -> Html {
         let (lang, here) = (self.lang, self.table().question.listed);
         let entry = |listed: &Listed| {
+            let known = [self.table()].into_iter().chain(&self.page.left).find(|it| it.question.listed.id == listed.id);
             html! {
-                <a class="btn btn--quiet" href={listed.hash()} aria-current={(listed.id == here.id).then_some("page")}>
+                <a class="btn btn--quiet" href={known.map_or_else(|| listed.hash(), |table| table.hash(None))}
+                    aria-current={(listed.id == here.id).then_some("page")}>
                     { listed.title.get(lang) }
                 </a>
             }
@@ -87,11 +92,13 @@ impl View<'_> {
             html! { <p>{ wrong.get(lang) }{ lang.pick(" ", "") }{ instead.get(lang) }</p> }
         };
         self.page.complaints.first()?;
+        let more = self.page.complaints.len().saturating_sub(COMPLAINTS_MAX);
         Some(html! {
             <div class="notice notice--bad" data-role="complaints">
                 <div role="alert">
                     <strong>{ lang.pick("A part of this address cannot be used.", "这个地址有一部分无法使用。") }</strong>
-                    <>{ for self.page.complaints.iter().map(line) }</>
+                    <>{ for self.page.complaints.iter().take(COMPLAINTS_MAX).map(line) }</>
+                    if more > 0 { <p>{ say!(lang, "Further faults: {more}.", "另有 {more} 处错误。") }</p> }
                 </div>
                 <button type="button" class="btn btn--quiet btn--icon" aria-label={Strings::of(lang).dismiss}
                     onclick={self.on_press(|| Msg::DismissComplaints)}>{ icon(Sign::Close) }</button>

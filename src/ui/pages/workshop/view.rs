@@ -71,10 +71,12 @@ impl Controller {
                     { code }
                 </div>
                 <div class="workshop__run">{ self.verdict(ctx) }<div class="workshop__play">{ for stage }</div></div>
-                { self.dialog.map(|dialog| match dialog {
-                    Asking::HandIn => hand_in(ctx),
-                    Asking::Save => save_dialog(ctx),
-                }) }
+                // Always one child, or Yew would build the editor anew whenever a dialog opens or closes.
+                { match self.dialog {
+                    Some(Asking::HandIn) => hand_in(ctx),
+                    Some(Asking::Save) => save_dialog(ctx),
+                    None => Html::default(),
+                } }
             </Shell>
         }
     }
