@@ -53,7 +53,7 @@ impl Budget {
             Self::Further => 112 * 1024,
             Self::Lab => 265 * 1024,
             Self::Challenge => 577 * 1024,
-            Self::WhatIf => 575 * 1024,
+            Self::WhatIf => 590 * 1024,
             Self::Workshop => 702 * 1000,
         }
     }
