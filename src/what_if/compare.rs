@@ -64,53 +64,58 @@ fn collapses(more: &[f64], less: &[f64]) -> bool {
     leads().all(|lead| lead >= -DEFICIT_MAX) && leads().filter(|lead| *lead >= COLLAPSE).count() >= 2
 }
 
-/// A cell's figures, pooled and trial by trial.
-struct Sample {
-    pooled: Figures,
-    each: Vec<Figures>,
+/// One figure of a cell, pooled and trial by trial.
+struct Series {
+    pooled: f64,
+    each: Vec<f64>,
+}
+
+/// The figures by which a cell is compared.
+pub(super) struct Sample {
+    place: Place,
+    served: Option<Series>,
+    load: Option<Series>,
+    elections: Option<Series>,
 }
 
 impl Sample {
-    fn values(&self, of: impl Fn(&Figures) -> Option<f64>) -> Option<(f64, Vec<f64>)> {
-        Some((of(&self.pooled)?, self.each.iter().map(of).collect::<Option<_>>()?))
+    /// The cell must have been measured.
+    pub fn of(results: &Results, place: Place) -> Self {
+        let trials = &results.cell(place).trials;
+        let (pooled, each) = (Figures::of(trials), Vec::from_iter(trials.iter().map(|trial| Figures::of([trial]))));
+        let series = |of: fn(&Figures) -> Option<f64>| {
+            Some(Series { pooled: of(&pooled)?, each: each.iter().map(of).collect::<Option<_>>()? })
+        };
+        let served = series(|figures| Some(figures.share(Fate::Served)));
+        Self { place, served, load: series(Figures::load), elections: series(Figures::elections_per_trial) }
     }
-}
 
-impl Results {
-    fn sample(&self, place: Place) -> Sample {
-        let trials = &self.cell(place).trials;
-        Sample { pooled: Figures::of(trials), each: trials.iter().map(|trial| Figures::of([trial])).collect() }
-    }
-
-    /// Where the row of this cell does better than `rival` in the same incident. Both must have been measured.
-    pub(super) fn edges(&self, place: Place, rival: usize) -> Vec<Edge> {
-        let (own, other) = (self.sample(place), self.sample(Place { row: rival, ..place }));
+    /// Where this cell does better than another row's in the same incident.
+    pub fn edges(&self, other: &Self) -> Vec<Edge> {
         let mut edges = Vec::new();
-        let mut add = |measure, values, is_clear| edges.push(Edge { place, rival, measure, values, is_clear });
-        let served = |figures: &Figures| Some(figures.share(Fate::Served));
-        if let (Some((more, each_more)), Some((less, each_less))) = (own.values(served), other.values(served)) {
-            let (low, high) = each_less.iter().fold((1.0, 0.0), |(low, high), it| (it.min(low), it.max(high)));
-            if more - less > DEFICIT_MAX.min(high - low) {
-                let is_lasting = is_significant(&each_more, &each_less) || collapses(&each_more, &each_less);
-                let is_clear = more - less >= CLEAR_LEAD && is_lasting;
-                add(Measure::Served, [more, less], is_clear);
+        let mut add = |measure, own: &Series, others: &Series, is_clear| {
+            let values = [own.pooled, others.pooled];
+            edges.push(Edge { place: self.place, rival: other.place.row, measure, values, is_clear });
+        };
+        if let (Some(more), Some(less)) = (&self.served, &other.served) {
+            let (low, high) = less.each.iter().fold((1.0, 0.0), |(low, high), it| (it.min(low), it.max(high)));
+            let lead = more.pooled - less.pooled;
+            if lead > DEFICIT_MAX.min(high - low) {
+                let is_lasting = is_significant(&more.each, &less.each) || collapses(&more.each, &less.each);
+                add(Measure::Served, more, less, lead >= CLEAR_LEAD && is_lasting);
             }
         }
-        if let (Some((less, each_less)), Some((more, each_more))) =
-            (own.values(Figures::load), other.values(Figures::load))
-            && more > DOUBTFUL_LOAD * less
+        if let (Some(less), Some(more)) = (&self.load, &other.load)
+            && more.pooled > DOUBTFUL_LOAD * less.pooled
         {
-            add(Measure::Load, [less, more], more >= CLEAR_LOAD * less && is_significant(&each_more, &each_less));
+            let is_clear = more.pooled >= CLEAR_LOAD * less.pooled && is_significant(&more.each, &less.each);
+            add(Measure::Load, less, more, is_clear);
         }
-        let elections = Figures::elections_per_trial;
-        if let (Some((less, each_less)), Some((more, each_more))) = (own.values(elections), other.values(elections))
-            && more - less > DOUBTFUL_ELECTIONS
+        if let (Some(less), Some(more)) = (&self.elections, &other.elections)
+            && more.pooled - less.pooled > DOUBTFUL_ELECTIONS
         {
-            add(
-                Measure::Elections,
-                [less, more],
-                more - less >= CLEAR_ELECTIONS && is_significant(&each_more, &each_less),
-            );
+            let is_clear = more.pooled - less.pooled >= CLEAR_ELECTIONS && is_significant(&more.each, &less.each);
+            add(Measure::Elections, less, more, is_clear);
         }
         edges
     }

@@ -1,6 +1,6 @@
 //! Decides whether the runs give reason to name a row. Often they do not.
 
-use super::compare::Edge;
+use super::compare::{Edge, Sample};
 use super::figures::Figures;
 use super::judge::Fate;
 use super::plan::Kind;
@@ -94,8 +94,9 @@ impl Results {
             return if left_out.contains(&LeftOut::Unmeasured) { Safest::Unknown } else { Safest::NoRow(None) };
         }
         let mut edges = Vec::new();
-        for (&row, &rival) in rows.iter().flat_map(|row| rows.iter().map(move |rival| (row, rival))) {
-            edges.extend(incidents.iter().flat_map(|&incident| self.edges(Place { row, incident }, rival)));
+        for &incident in incidents {
+            let samples = Vec::from_iter(rows.iter().map(|&row| Sample::of(self, Place { row, incident })));
+            edges.extend(samples.iter().flat_map(|own| samples.iter().flat_map(|other| own.edges(other))));
         }
         let of_pair = |row, rival| edges.iter().filter(move |edge| (edge.place.row, edge.rival) == (row, rival));
         let beats = |row, rival| of_pair(row, rival).any(|edge| edge.is_clear) && of_pair(rival, row).next().is_none();

@@ -54,9 +54,11 @@ pub fn percent(share: f64, lang: Lang) -> String {
     with_percent_sign(&percent_number(share), lang)
 }
 
-/// A positive number, rounded to two digits.
-pub(super) fn two_digits(number: f64) -> f64 {
-    format!("{number:.1e}").parse().expect("Rust reads the numbers that it writes")
+/// A rate, rounded to two digits.
+pub(super) fn two_digits(rate: f64) -> f64 {
+    let millionths = (rate * 1e6) as u64;
+    let step = 10u64.pow(millionths.max(100).ilog10() - 1);
+    ((millionths + step / 2) / step * step) as f64 / 1e6
 }
 
 /// A measured time's number and unit. It has two digits, since a model's times are no more exact than that.

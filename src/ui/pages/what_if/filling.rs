@@ -56,7 +56,7 @@ impl Filling {
             safest_rows: Vec::new(),
             workers: vec![Worker::default()],
         };
-        filling.judge();
+        filling.begin();
         filling
     }
 
@@ -97,7 +97,7 @@ impl Filling {
             self.sentence = Both::default();
         }
         self.results = Rc::new(changed);
-        self.judge();
+        self.begin();
     }
 
     /// Gives each free worker the trials that its share of the cells lacks. Those of `urgent` come first.
@@ -154,16 +154,23 @@ impl Filling {
         for place in self.results.table().places().filter(|place| touched.contains(place)) {
             self.faces[place.row][place.incident] = Lang::ALL.map(|lang| self.results.face(place, lang));
         }
-        if self.is_complete { self.draw_lines() } else { self.judge() }
+        for row in kit::distinct(touched.iter().filter(|place| self.results.is_final(**place)).map(|place| place.row)) {
+            self.lines[row] = Line::of(&self.results, row);
+        }
+        // The verdict does not change while the sweep fills, nor before a cell is final.
+        if !self.is_complete && touched.iter().any(|place| self.results.is_final(*place)) {
+            self.judge();
+        }
     }
 
-    fn draw_lines(&mut self) {
+    /// Words the table anew, with all that it has so far.
+    fn begin(&mut self) {
         self.lines = (0..self.table().rows.len()).map(|row| Line::of(&self.results, row)).collect();
+        self.judge();
     }
 
     fn judge(&mut self) {
         self.safest_rows.clear();
-        self.draw_lines();
         self.is_complete = self.results.wanted().is_empty();
         if !self.is_complete {
             return;
