@@ -128,9 +128,10 @@ impl Component for Controller {
         let links = Links { run: ctx.props().links.run.as_deref(), dare: ctx.props().links.dare.as_deref() };
         let Beginning { attempt, dare, refusal } = Beginning::of(challenge, &links, &progress(), opening);
         let warning = refusal.map(Warning::Link);
+        let comes_from_home_page = list::number(challenge) == 1 && progress().is_repair_due();
         let mut page = Self {
             dare,
-            is_given: links.run.is_some() && attempt.is_solved(),
+            is_given: links.run.is_some() && attempt.is_solved() && !comes_from_home_page,
             names: PlainNames::default(),
             harm: Harm::default(),
             attempt,
@@ -149,7 +150,7 @@ impl Component for Controller {
             last_frame_ms: None,
             focus: None,
         };
-        if list::number(challenge) == 1 && progress().is_repair_due() {
+        if comes_from_home_page {
             set_repair_due(false);
         }
         if let Some(patch) = address::asked_patch(&site_url::asked(), challenge)
