@@ -57,7 +57,6 @@ tables! {
     to_story: "Back to the story", "回到讲解";
 
     // The playground
-    playground: "Guided playground", "引导式试验场";
     to_playground: "Open the guided playground", "打开引导式试验场";
     try_it: "Try it", "试一试";
     done: "done", "已完成";

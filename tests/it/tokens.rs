@@ -79,7 +79,10 @@ fn shortfalls(tokens: &Tokens) -> Vec<String> {
         pairs.push((tone.to_owned(), format!("{tone}-soft"), TEXT));
     }
     pairs.push(("accent-on".to_owned(), "accent".to_owned(), TEXT));
-    pairs.push(("ink-soft".to_owned(), "accent-soft".to_owned(), TEXT));
+    // The texts of a plate's row, which is highlighted when it changes.
+    for text in ["ink-soft", "good", "bad"] {
+        pairs.push((text.to_owned(), "accent-soft".to_owned(), TEXT));
+    }
     pairs
         .into_iter()
         .filter_map(|(fore, back, least)| {

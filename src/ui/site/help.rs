@@ -33,8 +33,8 @@ static TRAY_KEY: Text = Text::new("open or close “Break or send”", "打开�
 static UP_DOWN: Text = Text::new("the next node, link or message on the stage", "舞台上相邻的节点、链路或消息");
 static PIN: Text = Text::new("What the card's sentence with this number is about.", "卡片上同一编号的句子所说的对象。");
 static TRAIL: Text = Text::new(
-    "A message's way from its sender to its receiver: bold where it has been, and thin where it is going. A cross ends it where the message was lost.",
-    "消息从发送方到接收方的路线：走过的部分是粗线，前方是细线。消息丢失的地方以叉号结束。",
+    "A message's way from its sender to its receiver. The message trails a wedge, which shows where it comes from. A cross ends it where the message was lost.",
+    "消息从发送方到接收方的路线。消息身后拖着一条楔形的尾迹，表示它从哪里来。消息丢失的地方以叉号结束。",
 );
 static CHIP: Text = Text::new(
     "A value. It looks the same in the text, on a message and in a node.",
@@ -175,7 +175,7 @@ fn message_legend(lang: Lang) -> [(Html, &'static str); 5] {
     let trail = html! {
         <g class="flight tint-5">
             <path class="flight__line" d="M-34 0H22" />
-            <path class="flight__travelled" d="M-34 0H-4" />
+            <path class="flight__tail" d="M-34 0 2-6V6Z" />
             <path class="flight__head" d="M20-7 34 0 20 7Z" />
         </g>
     };

@@ -28,7 +28,7 @@ pub use shapes::px;
 pub(super) use tool_bar::ToolBar;
 
 use crate::i18n::{Lang, fill};
-use crate::scene::{Glyph, Point};
+use crate::scene::{Glyph, Point, Vital};
 use crate::sim::{Input, Micros, NodeId};
 use crate::strings::Strings;
 use crate::ui::browser::animation::is_touch;
@@ -36,7 +36,7 @@ use crate::ui::browser::prose::Prose;
 use crate::ui::browser::size::Watch;
 use crate::ui::stage::terms::{Named, Part, legend};
 use gestures::{GESTURES_SLOT, Press, RESTING_BOARD_SLOT};
-use kit::board::{Board, DrawnMarks, Layout, Marks, Showing, Staging};
+use kit::board::{Board, Changes, DrawnMarks, Layout, Marks, Showing, Staging};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -57,6 +57,9 @@ const PHONE_SIZE: Point = Point { x: 390.0, y: 412.0 };
 const PRESENTER_SIDE_SIZE: Point = Point { x: 390.0, y: 364.0 };
 /// Plates have no room on a stage smaller than this, so there the whole drawing is made smaller.
 const MIN_SIZE: Point = Point { x: 320.0, y: 270.0 };
+
+/// If the stage's height changes by this much, as when an opening gives way to the controls, the plates glide.
+const GLIDE_HEIGHT_MIN_PX: f64 = 100.0;
 
 /// The stage's properties.
 #[derive(Properties)]
@@ -162,7 +165,11 @@ pub struct Stage {
     press: Press,
     /// The node that the hint points at.
     hinted: Option<NodeId>,
-    /// When a partition moves the plates, each glides in from its old position. These are the offsets to start from.
+    /// The nodes that are down, and whose crash the reader has watched.
+    struck: Vec<NodeId>,
+    /// False while `size` is a guess.
+    is_measured: bool,
+    /// When the plates move, each glides in from its old position. These are the offsets to start from.
     glide_offsets: Vec<Point>,
     /// How many glides there have been. Its parity alternates between two identical CSS animations.
     glide_count: u32,
@@ -185,27 +192,24 @@ impl Component for Stage {
             marks: DrawnMarks::default(),
             press: Press::default(),
             hinted: None,
+            struck: Vec::new(),
+            is_measured: false,
             glide_offsets: Vec::new(),
             glide_count: 0,
         };
+        stage.layout.changes.note(&ctx.props().staging.plates, js_sys::Date::now(), false);
         stage.draw(ctx.props());
         stage
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &StageProps) -> bool {
-        if !ctx.props().draws_same_board(before) {
+        let props = ctx.props();
+        if !props.draws_same_board(before) {
             let old = self.board.clone();
-            self.draw(ctx.props());
-            let moves = old
-                .figures
-                .iter()
-                .zip(&self.board.figures)
-                .map(|(was, is)| Point { x: was.area.at.x - is.area.at.x, y: was.area.at.y - is.area.at.y });
-            if ctx.props().staging.partition != before.staging.partition
-                && moves.clone().any(|by| by != Point::default())
-            {
-                self.glide_offsets = moves.collect();
-                self.glide_count += 1;
+            self.note_changes(props, before);
+            self.draw(props);
+            if props.staging.partition != before.staging.partition {
+                self.glide_from(&old);
             }
         }
         true
@@ -213,10 +217,17 @@ impl Component for Stage {
 
     fn update(&mut self, ctx: &Context<Self>, msg: StageMsg) -> bool {
         match msg {
-            StageMsg::Size(size) if size == self.size => return false,
             StageMsg::Size(size) => {
+                let was_measured = core::mem::replace(&mut self.is_measured, true);
+                if size == self.size {
+                    return false;
+                }
+                let (old, is_leap) = (self.board.clone(), (size.y - self.size.y).abs() >= GLIDE_HEIGHT_MIN_PX);
                 self.size = size;
                 self.draw(ctx.props());
+                if was_measured && is_leap {
+                    self.glide_from(&old);
+                }
             }
             StageMsg::Pointer(event) => {
                 return GESTURES_SLOT.get().is_some_and(|gestures| (gestures.pointer)(self, ctx.props(), &event));
@@ -250,6 +261,7 @@ impl Component for Stage {
                 .then_some(["stage__svg--glide", "stage__svg--glide-again"][self.glide_count as usize % 2]),
             props.named.part.map(Part::class),
             self.layout.has_discs.then_some("stage__svg--discs"),
+            props.resting.map(|_| "stage__svg--paused"),
             self.is_narrow().then_some("stage__svg--narrow"),
         );
         html! {
@@ -266,7 +278,7 @@ impl Component for Stage {
                 { parts::layer("trails", &board.trails) }
                 { parts::layer("flights", &board.flights.shared) }
                 { parts::layer("flights", &board.flights.own) }
-                <g class="nodes" role="group" aria-label={words::NODES.get(lang)}>{ parts::nodes(board, &self.glide_offsets, props) }</g>
+                <g class="nodes" role="group" aria-label={words::NODES.get(lang)}>{ parts::nodes(board, &self.glide_offsets, &self.struck, props) }</g>
                 { parts::layer("flights", &board.flights.over_plates) }
                 // In free play the messages matter most, so they are drawn over the notes instead of under them.
                 if props.marks.is_some() { { parts::layer("notes", &board.notes) } }
@@ -319,6 +331,33 @@ impl Stage {
     /// changes, so the row could appear and disappear for ever.
     fn is_narrow(&self) -> bool {
         self.size.x < NARROW_PX
+    }
+
+    /// Finds the facts that have changed and the nodes that have crashed since the board was last drawn.
+    fn note_changes(&mut self, props: &StageProps, before: &StageProps) {
+        if props.lang != before.lang {
+            self.layout.changes = Changes::default();
+        }
+        let stays_paused = props.resting.is_some() && before.resting.is_some();
+        self.layout.changes.note(&props.staging.plates, js_sys::Date::now(), stays_paused);
+        let is_scrubbing = stays_paused && props.resting != before.resting;
+        for (node, earlier) in props.staging.scene.nodes.iter().zip(&before.staging.scene.nodes) {
+            if node.vital != Vital::Down {
+                self.struck.retain(|id| *id != node.id);
+            } else if earlier.vital != Vital::Down && !is_scrubbing {
+                self.struck.push(node.id);
+            }
+        }
+    }
+
+    /// Lets the plates glide from their places on an earlier board, if any has moved.
+    fn glide_from(&mut self, old: &Board) {
+        let pairs = old.figures.iter().zip(&self.board.figures);
+        let moves = pairs.map(|(was, is)| Point { x: was.area.at.x - is.area.at.x, y: was.area.at.y - is.area.at.y });
+        if moves.clone().any(|by| by != Point::default()) {
+            self.glide_offsets = moves.collect();
+            self.glide_count += 1;
+        }
     }
 
     fn draw(&mut self, props: &StageProps) {

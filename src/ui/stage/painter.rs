@@ -1,4 +1,4 @@
-//! Per-frame updates: message positions, their arrows, and the time left on timers.
+//! Per-frame updates: message positions, their tails, and the time left on timers.
 //!
 //! Yew renders the structure when a step changed it; between steps this sets one transform or
 //! attribute for each thing that moves, and nothing else. A transform is set by its numbers: to
@@ -36,8 +36,8 @@ struct Parts {
     layer: Option<Element>,
     /// One for each message of the board, in order.
     messages: Vec<MovingMessage>,
-    /// The bold part of the arrow of each message that has its own.
-    arrows: Vec<Element>,
+    /// The tail of each message that has an arrow of its own.
+    tails: Vec<Element>,
     /// One for each of the board's arcs, and of its countdowns.
     arcs: Vec<Element>,
     countdowns: Vec<Element>,
@@ -100,7 +100,7 @@ impl Painter {
         parts.layer = layer;
         parts.board = board.clone();
         (parts.arcs, parts.countdowns) = (all(svg, ".arc"), all(svg, ".timer__left"));
-        parts.arrows = all(svg, ".flight__travelled");
+        parts.tails = all(svg, ".flight__tail");
         parts.repaint(None);
     }
 
@@ -155,13 +155,13 @@ impl Painter {
 impl Parts {
     /// Updates whatever has changed since the time `before`, or everything if there is no such time.
     fn repaint(&mut self, before: Option<Micros>) {
-        let (board, mut arrows) = (&self.board, self.arrows.iter());
+        let (board, mut tails) = (&self.board, self.tails.iter());
         let all = board.scene.messages.iter().zip(&board.sprites).zip(&self.messages);
         let (fractions, mut positions): (Vec<f64>, Vec<Point>) =
             all.map(|((message, sprite), moving)| moving.position(message, sprite, self.now)).unzip();
         board.separate(&mut positions);
         for (index, (sprite, moving)) in board.sprites.iter().zip(&mut self.messages).enumerate() {
-            let arrow = if sprite.has_arrow { arrows.next() } else { None };
+            let tail = if sprite.has_arrow { tails.next() } else { None };
             let (x, y) = tenths(positions[index]);
             if before.is_some() && tenths(moving.at) == (x, y) {
                 continue;
@@ -171,8 +171,8 @@ impl Parts {
                 // This fails only for a read-only transform.
                 let _ = transform.set_translate((x / 10.0) as f32, (y / 10.0) as f32);
             }
-            if let Some(arrow) = arrow {
-                set(arrow, "d", &sprite.travelled(fractions[index], moving.at));
+            if let Some(tail) = tail {
+                set(tail, "d", &sprite.tail(fractions[index], moving.at));
             }
         }
         for (index, moving) in self.messages.iter_mut().enumerate() {

@@ -24,23 +24,30 @@ pub fn layer(class: &'static str, svg: &Rc<str>) -> Html {
     html! { <g {class} aria-hidden="true">if !svg.is_empty() { { markup(svg) } }</g> }
 }
 
-/// The nodes. `glide` has the offset from which each slides into place, after a partition has moved it.
-pub fn nodes(board: &Board, glide: &[Point], props: &StageProps) -> Html {
+/// The nodes. `glide` has the offset from which each slides into place. Those in `struck` jolt once.
+pub fn nodes(board: &Board, glide: &[Point], struck: &[NodeId], props: &StageProps) -> Html {
     let all = board.scene.nodes.iter().zip(&board.figures);
-    all.map(|(one, figure)| node(one, figure, glide.get(one.id.index()), props)).collect()
+    all.map(|(one, figure)| node(one, figure, glide.get(one.id.index()), struck.contains(&one.id), props)).collect()
 }
 
-fn node(node: &SceneNode, figure: &Figure, glide: Option<&Point>, props: &StageProps) -> Html {
+fn node(node: &SceneNode, figure: &Figure, glide: Option<&Point>, is_struck: bool, props: &StageProps) -> Html {
     let style = glide.map_or_else(String::new, |by| format!("--glide:{}px {}px", px(by.x), px(by.y)));
     let is_open = props.open == Some(Pick::Node(node.id));
     let class = classes!(
         &figure.class,
         is_open.then_some("node--open"),
+        is_struck.then_some("node--struck"),
         props.lit.contains(&node.id).then_some("node--lit"),
         props.guilty.contains(&node.id).then_some("node--guilty"),
         props.named.nodes.contains(&node.id).then_some("named"),
     );
     let (width, height) = (figure.area.size.x + HIT_EXTRA, figure.area.size.y + HIT_EXTRA);
+    let frame = |class: &'static str| {
+        html! {
+            <rect {class} x={px(node.at.x - width / 2.0)} y={px(node.at.y - height / 2.0)}
+                width={px(width)} height={px(height)} rx="15" />
+        }
+    };
     html! {
         <g key={node.id.0} {class} ~style={style} data-role={node.glance.crowned.then_some("crowned")}>
             // Nobody wants to tab through two hundred dots; the arrow keys reach them from any node.
@@ -48,10 +55,10 @@ fn node(node: &SceneNode, figure: &Figure, glide: Option<&Point>, props: &StageP
                 tabindex={if figure.is_dot { "-1" } else { "0" }}
                 aria-expanded={is_open.to_string()} aria-label={figure.words.clone()}
                 data-pick={tag(Pick::Node(node.id))}>
-                <rect class="node__hit" x={px(node.at.x - width / 2.0)} y={px(node.at.y - height / 2.0)}
-                    width={px(width)} height={px(height)} rx="15" />
+                { frame("node__hit") }
             </g>
             { layer("node__text", &figure.markup) }
+            if is_struck { { frame("node__shock") } }
         </g>
     }
 }

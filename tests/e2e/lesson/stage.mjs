@@ -221,7 +221,7 @@ async function strokesFromNode(lesson) {
 }
 
 export default {
-  async 'lesson 1 opens with two nodes, and the bold part of an arrow follows its message'(visits) {
+  async 'lesson 1 opens with two nodes, and a tail follows its message'(visits) {
     const lesson = await visits.visit({ path: '#/lesson/retry' });
     const { page } = lesson;
     await lesson.skipTo('[data-role=flight]');
@@ -229,13 +229,14 @@ export default {
     const ends = await page.evaluate(async () => {
       const seen = [];
       await globalThis.fastForward(() => {
-        const [bold, message] = ['.flight__travelled', '.message'].map((it) => document.querySelector(it));
-        if (bold) seen.push([bold.getPointAtLength(bold.getTotalLength()).x, message.transform.baseVal.getItem(0).matrix.e]);
+        const [tail, message] = ['.flight__tail', '.message'].map((it) => document.querySelector(it));
+        // The path begins and ends at the tail's point, so its wide end lies halfway.
+        if (tail) seen.push([tail.getPointAtLength(tail.getTotalLength() / 2).x, message.transform.baseVal.getItem(0).matrix.e]);
         return seen.length >= 15;
       }, 20_000);
       return seen;
     });
-    assert.ok(new Set(ends.map(([x]) => x)).size > 5, 'it grows');
+    assert.ok(new Set(ends.map(([x]) => x)).size > 5, 'it moves');
     assert.deepEqual(ends.filter(([arrow, message]) => Math.abs(arrow - message) > 2), []);
   },
 

@@ -1,11 +1,12 @@
 //! Draws the arrows of messages in flight, and keeps moving labels from overlapping.
 //!
-//! An arrow runs from the sender to the receiver. It is bold up to the message's position, and thin from there on.
+//! An arrow runs from the sender to the receiver. It is thin, and the message trails a wedge on it, its *tail*.
 //! On a crowded stage, all messages from one node to another share one thin arrow instead. Periodic messages, such as
 //! heartbeats, get a shared arrow only while the run is paused. All lengths are in pixels.
 
 use super::Board;
 use super::capsule::reach_px;
+use super::layout::PHONE_WIDTH;
 use super::room::Target;
 use super::staging::Staging;
 use super::svg::{Svg, arrowhead, at, contains_point, coordinates, curve, grown, tinted, within};
@@ -21,6 +22,11 @@ const MOVING_ARROWS_MAX: usize = 100;
 /// The length of the head of a message's own arrow.
 pub(super) const ARROWHEAD_LENGTH: f64 = 11.0;
 const SHARED_ARROWHEAD_LENGTH: f64 = ARROWHEAD_LENGTH * 0.7;
+/// From the middle of a message to the point of its tail.
+const TAIL_LENGTH: f64 = 120.0;
+const PHONE_TAIL_LENGTH: f64 = 60.0;
+const TAIL_WIDTH: f64 = 13.0;
+const JOINING_WIDTH: f64 = 4.0;
 /// The whole distance from sender to receiver, in parts per million.
 const WHOLE_PATH_PPM: u32 = 1_000_000;
 
@@ -52,22 +58,31 @@ pub(super) struct SharedArrowCache {
 }
 
 impl Sprite {
-    /// SVG path data for the bold part of this message's arrow: from the sender to the message, which is drawn at
-    /// `position`. `progress` runs from 0 to 1.
-    pub fn travelled(&self, progress: f64, position: Point) -> String {
+    /// SVG path data for the tail of this message, which is drawn at `position`. `progress` runs from 0 to 1.
+    pub fn tail(&self, progress: f64, position: Point) -> String {
         let (start, end) = self.span;
-        let behind = self.lane.piece(0.0, start + progress * (end - start));
-        match self.look.cross_at() {
-            // The message was lost, so the line ends at the cross that marks the loss.
-            Some(cross) => curve(Way { to: at(position.x + cross.x, position.y + cross.y), ..behind }),
-            // The message touches its arrow.
-            None if contains_point(grown(Area { at: position, size: self.look.size() }, 2.0), behind.to) => {
-                curve(behind)
-            }
-            // The message was moved aside to avoid an overlap, so a straight line joins it to its arrow.
-            None => format!("{}L{}", curve(behind), coordinates(position)),
+        let reached = start + progress * (end - start);
+        if let Some(cross) = self.look.cross_at() {
+            // A lost message has no arrow, so its tail leads all the way from its sender to the cross.
+            let to = at(position.x + cross.x, position.y + cross.y);
+            return wedge(Way { to, ..self.lane.piece(0.0, reached) }, TAIL_WIDTH);
         }
+        let lane_length = self.lane.from.distance(self.lane.to).max(1.0);
+        let behind = self.lane.piece(f64::max(reached - self.tail_length / lane_length, 0.0), reached);
+        if contains_point(grown(Area { at: position, size: self.look.size() }, 2.0), behind.to) {
+            return wedge(behind, TAIL_WIDTH);
+        }
+        // The message was moved aside to avoid an overlap, so a thin wedge joins it to its arrow.
+        wedge(behind, TAIL_WIDTH) + &wedge(Way::line(behind.to, position), JOINING_WIDTH)
     }
+}
+
+/// Path data for a shape that widens along `way`, from a point to `width`.
+fn wedge(way: Way, width: f64) -> String {
+    let [right_via, left_via] = [1.0, -1.0].map(|side| coordinates(way.beside(side * width / 4.0).via));
+    let [right, left] = [1.0, -1.0].map(|side| coordinates(way.beside(side * width / 2.0).to));
+    let point = coordinates(way.from);
+    format!("M{point}Q{right_via} {right}L{left}Q{left_via} {point}")
 }
 
 impl Traffic<'_> {
@@ -85,6 +100,7 @@ impl Traffic<'_> {
             let ends_at_partition = staging.has_list && staging.partition.is_some() && will_not_arrive;
             sprite.has_arrow = !is_crowded && (!is_periodic || sprite.look.has_words() && !is_paused);
             if sprite.has_arrow {
+                sprite.tail_length = if self.layout.size.x < PHONE_WIDTH { PHONE_TAIL_LENGTH } else { TAIL_LENGTH };
                 let end = ends_at_partition.then(|| staging.wall_crossing(ends, sprite.lane)).flatten();
                 let path = end.map_or(sprite.lane, |end| sprite.lane.piece(0.0, end));
                 self.draw_own_arrow(message, sprite, path, &mut own, &mut over_plates);
@@ -112,7 +128,7 @@ impl Traffic<'_> {
         if cache.arrows != arrows {
             let mut svg = Svg::default();
             for &((from, to), tint) in &arrows {
-                open_arrow_group(&mut svg, "flight flight--thin", tint, (from, to));
+                open_arrow_group(&mut svg, "flight", tint, (from, to));
                 draw_thin_arrow(&mut svg, self.layout.lane(from, to), SHARED_ARROWHEAD_LENGTH);
                 svg.close();
             }
@@ -134,7 +150,7 @@ impl Traffic<'_> {
         let progress = Sprite::progress(message, self.showing.now);
         // In a paused run, `rest` overrides the true position with one at which the message covers nothing.
         let (progress, position) = sprite.rest.unwrap_or((progress, message.way.at(progress)));
-        svg.path("flight__travelled", &sprite.travelled(progress, position));
+        svg.path("flight__tail", &sprite.tail(progress, position));
         svg.close();
     }
 }

@@ -7,6 +7,7 @@
 //! A node takes one of three forms: a plate; a *disc*, which is a circle with its name, for narrow screens; or a *dot*.
 
 use super::backdrop::{Drawn, Fit};
+use super::changes::Changes;
 use super::flights::SharedArrowCache;
 use super::labelling::LabelDecision;
 use super::lamps;
@@ -34,7 +35,7 @@ const SMALL_RADIUS: f64 = 30.0;
 const DISC_DIAMETER: f64 = 38.0;
 
 /// A stage narrower than this has a smaller font, and counts as tall.
-const PHONE_WIDTH: f64 = 560.0;
+pub(super) const PHONE_WIDTH: f64 = 560.0;
 /// A stage also counts as tall below this ratio of width to height.
 const WIDE_ASPECT_MIN: f64 = 1.2;
 /// How far a plate in no zone may reach into the left or right margin.
@@ -170,6 +171,8 @@ pub struct Layout {
     pub is_compact: bool,
     /// Whether the nodes are discs.
     pub has_discs: bool,
+    /// The facts that have just changed. Only a page notes any.
+    pub changes: Changes,
     /// The nodes that are left out: see [`Staging::absent`]. They keep their places, but messages may pass there.
     pub(super) absent: Vec<NodeId>,
     /// The smallest font size.
@@ -236,7 +239,7 @@ impl Layout {
             fit: Fit::stretched(size),
             has_discs,
             zones: zones.clone(),
-
+            changes: core::mem::take(&mut self.changes),
             labels: self.labels.take().into(),
             places,
             ..Self::default()

@@ -11,6 +11,7 @@
 
 mod backdrop;
 mod capsule;
+mod changes;
 mod disc;
 mod flaws;
 mod flights;
@@ -39,6 +40,7 @@ mod traffic;
 mod trails;
 
 pub use capsule::Look;
+pub use changes::Changes;
 pub use flights::Flights;
 pub use history::History;
 pub use lanes::{Arrow, Band, BandKind, Flag, FlagKind, Lanes, Strip};
@@ -52,7 +54,7 @@ pub use staging::{Card, Ending, Plate, Staging, Trail};
 pub use svg::{Font, joined, segment, within};
 pub use traffic::Sprite;
 
-use crate::scene::{Area, Capsule, Glyph, Point, Scene, SceneMessage, SceneNode, Site, TimerArc};
+use crate::scene::{Area, Capsule, Glyph, Point, Scene, SceneMessage, SceneNode, Site, TimerArc, Vital};
 use engine::i18n::Lang;
 use engine::sim::{MessageId, Micros, NodeId};
 use labelling::Candidate;
@@ -298,9 +300,12 @@ impl Board {
             let node_box = layout.node_box(node.id);
             let is_unrelated = nodes_of_card.is_some_and(|nodes| !nodes.contains(&node.id));
             let pinned = |fact: &str| card.points_at(node.id, fact);
+            // A card's pins use the same highlighter, and would compete with it.
+            let shows_changes = card.pins.is_empty() && node.vital == Vital::Up;
+            let changed = |fact: &str| shows_changes && layout.changes.is_highlighted(node.id, fact);
             let mut drawn = match lazy.filter(|_| layout.has_discs && !node_box.is_dot()) {
                 Some(lazy) => (lazy.disc)(node, plate, layout, &self.room.taken, showing),
-                None => plate::draw(node, plate, node_box, layout.font_size, &pinned, showing),
+                None => plate::draw(node, plate, node_box, layout.font_size, &pinned, &changed, showing),
             };
             let mut class = plate::class(node, node_box);
             class += if Site::is_dark(&staging.sites, node.id) { " node--offline" } else { "" };

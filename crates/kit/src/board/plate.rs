@@ -26,6 +26,7 @@ const BAR_MIN: f64 = 24.0;
 const TAB_MAX: f64 = 130.0;
 
 const CORNER_RADIUS: f64 = 11.0;
+const HIGHLIGHT_CORNER_RADIUS: f64 = 5.0;
 /// From this width on, a plate has more padding, and a server's header is larger.
 const WIDE_MIN: f64 = 160.0;
 /// In a wider row, a value at the right end would be too far from its label.
@@ -130,6 +131,7 @@ pub fn draw(
     node_box: NodeBox,
     font_size: f64,
     is_pinned: &dyn Fn(&str) -> bool,
+    has_changed: &dyn Fn(&str) -> bool,
     showing: Showing<'_>,
 ) -> Drawn {
     let drawn = Drawn::default();
@@ -162,6 +164,9 @@ pub fn draw(
     let shown = plate.facts.iter().filter(|fact| is_pinned(fact.id) || take_spare_row());
     let mut row = 0;
     for fact in shown.take(node_box.rows.into()) {
+        if has_changed(fact.id) {
+            pen.drawn.svg.rect("fact__changed", pen.row_area(row), HIGHLIGHT_CORNER_RADIUS);
+        }
         pen.fact(fact, row);
         row += 1;
         if let Some(queue) = fact.queue.as_ref().filter(|_| free_rows > 0) {
@@ -202,6 +207,11 @@ impl Pen<'_> {
 
     fn row_top(&self, row: u8) -> f64 {
         corner(self.node_box.area).y + self.node_box.header_height() + self.node_box.row_height() * f64::from(row)
+    }
+
+    fn row_area(&self, row: u8) -> Area {
+        let ((left, right), height) = (self.content_edges(), self.node_box.row_height());
+        area(left - 3.0, self.row_top(row) + height / 2.0, right - left + 6.0, height - 1.0)
     }
 
     /// Draws the node as a dot. Outside a zone no caption says what it is, so it keeps its shape, and its name if that
@@ -340,9 +350,7 @@ impl Pen<'_> {
         // From the top of the row to the middle of each of its two lines.
         let (large_label_y, large_value_y) = (14.0, 38.0);
         let (stacked_label_y, stacked_value_y) = (9.0, 27.0);
-        let ((left, right), height) = (self.content_edges(), self.node_box.row_height());
-        let top = self.row_top(row);
-        let row_area = area(left - 3.0, top + height / 2.0, right - left + 6.0, height - 1.0);
+        let ((left, right), top, row_area) = (self.content_edges(), self.row_top(row), self.row_area(row));
         self.drawn.facts.push((fact.id, row_area));
         let plain = Font::plain(self.font_size);
         let mut label = fact.label.to_owned();

@@ -37,6 +37,8 @@ pub struct Sprite {
     pub rest: Option<(f64, Point)>,
     /// Whether it has an arrow of its own.
     pub has_arrow: bool,
+    /// How long its tail is at most, if it has an arrow.
+    pub(super) tail_length: f64,
     /// The path from its sender's edge to its receiver's.
     pub(super) lane: Way,
     /// The fractions of `lane` between which its centre moves.
@@ -113,7 +115,7 @@ impl Traffic<'_> {
             let has_label = !are_too_many || trail(message).is_some();
             let (look, lane) = (self.look(&message.glyph, capsule.as_ref(), message.way, has_label), message.way);
             let span = trim_path(message, &look, staging);
-            sprites.push(Sprite { look, rest: None, has_arrow: false, lane, span });
+            sprites.push(Sprite { look, rest: None, has_arrow: false, tail_length: 0.0, lane, span });
         }
 
         // Chooses the labels that stay. A paused run gets more, by code that is downloaded later (`lazy`).

@@ -49,6 +49,7 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
         player.panels().presents_column().then_some("lesson--story"),
         player.is_free().then_some("lesson--free"),
         cards::hides_controls(player).then_some("lesson--plain"),
+        cards::is_opening(player).then_some("lesson--opening"),
         (player.modes().tab() == READING_TAB).then_some("lesson--reading"),
         is_practice.then_some("lesson--practice"),
         player.modes().is_autoplay().then_some("lesson--alive")
@@ -68,7 +69,7 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
                 { view.late(|views| views.as_node) }
             } else if !is_practice {
                 { stage::with_tools(view, stage) }
-                { strip::strip(view) }
+                if view.queries.chart.is_some() || !cards::is_opening(player) { { strip::strip(view) } }
             }
             if !is_practice { <Deferred>{ dock::dock(view) }</Deferred> }
             { late_views().map(|views| (views.overlays)(view, page)).unwrap_or_default() }

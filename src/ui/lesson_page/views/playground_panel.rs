@@ -21,9 +21,8 @@ pub fn panel(view: &View, playground: &PlaygroundView, is_caption: bool) -> Html
     html! {
         <div {class} data-role="playground" data-begun={playground.has_acts.to_string()}>
             <div class="playground__body">
-                if !is_caption { <p class="play__name">{ PlayStrings::of(view.lang).playground }</p> }
                 <h2 class="playground__question">{ playground.question.as_deref().unwrap_or(lessons_question) }</h2>
-                if is_presented { { clicker_button(view, playground) } } else { { suggestions(view, playground) } }
+                if is_presented { { clicker_button(view, playground) } } else if is_caption { { suggestions(view, playground) } }
                 <div class={classes!("playground__result", (!is_caption && are_alike(playground)).then_some("playground__result--line"))}>
                     if playground.has_acts || playground.side == WITHOUT_SAFEGUARD { { outcomes(view, playground) } }
                 </div>
@@ -35,6 +34,7 @@ pub fn panel(view: &View, playground: &PlaygroundView, is_caption: bool) -> Html
                     }
                     if !is_presented { { request_hint(view, playground) } }
                 </div>
+                if !is_caption { { suggestions(view, playground) } }
             </div>
             if is_caption && !is_presented {
                 <div class="playground__acts">if playground.has_acts { { dock::undo_button(view) } }{ dock::restart_button(view) }</div>

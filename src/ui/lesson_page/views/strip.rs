@@ -41,7 +41,7 @@ const SHIFT_S: u64 = 4;
 pub fn strip(view: &View) -> Html {
     let snapshot = view.snapshot;
     // Without a slider below it, the chart need not keep to the timeline's window.
-    let own_window = cards::hides_controls(view.player).then(|| whole_run(view));
+    let own_window = (cards::hides_controls(view.player) || cards::is_opening(view.player)).then(|| whole_run(view));
     let chart = chart(view).filter(|_| !has_large_chart(view));
     let chart = chart.map(|chart| chart.reform(move |window| own_window.unwrap_or(window)));
     html! {

@@ -258,6 +258,33 @@ impl Attempt {
         events::headline(self.run(), &events, if picture.crowd.is_some() { 0 } else { count }, lang)
     }
 
+    /// A line on each of the presses before the last that brought any news, the last `count` of them in order.
+    pub fn earlier_news(&self, count: usize, lang: Lang) -> Vec<String> {
+        let Round { picture, pace, .. } = self.round();
+        // A span of time or a crowd has too many events for one to stand for the press.
+        if picture.crowd.is_some() || pace.step.is_some() {
+            return Vec::new();
+        }
+        let events = events::since(self.run(), self.marks[0].step, picture);
+        let presses = self.marks.array_windows().rev().skip(1);
+        let line = |[before, after]: &[Mark; 2]| {
+            let of_press =
+                Vec::from_iter(events.iter().copied().filter(|it| (before.step..after.step).contains(&it.step)));
+            events::headline(self.run(), &of_press, 1, lang).pop()
+        };
+        let mut lines = Vec::from_iter(presses.filter_map(line).take(count));
+        lines.reverse();
+        lines
+    }
+
+    /// The index of the only tool that can be used, if nothing would happen without it.
+    pub fn only_way_on(&self) -> Option<usize> {
+        let buttons = self.buttons(Lang::En);
+        let mut usable = (0..buttons.len()).filter(|index| !buttons[*index].offers.is_empty());
+        let only = usable.next().filter(|_| usable.next().is_none())?;
+        (self.round().pace.step.is_none() && self.next_times().is_empty()).then_some(only)
+    }
+
     /// The lesson's own sentence on the harm. It names what was lost where a move does the harm without any event.
     fn violation(&self, lang: Lang) -> Option<String> {
         self.run.properties().into_iter().find_map(|property| match property.verdict {

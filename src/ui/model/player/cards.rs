@@ -39,6 +39,12 @@ fn cards_describe_run(player: &RunPlayer) -> bool {
     !(player.modes.is_autoplay() || is_learners || has_own_text)
 }
 
+/// Whether the page is a lesson's opening: the stage, which plays by itself, without the timeline and the dock.
+pub fn is_opening(player: &RunPlayer) -> bool {
+    let has_panel = player.panels.is_presenting() || player.panels.has_inspector() || player.overlays.is_tray_open();
+    player.modes.is_autoplay() && player.modes.tab() == STORY_TAB && !player.is_free() && !has_panel
+}
+
 /// Whether the page has only the story's own buttons, without the timeline and the rest of the dock.
 pub fn hides_controls(player: &RunPlayer) -> bool {
     let (shown, panels) = (player.modes.shown(), &player.panels);

@@ -27,8 +27,10 @@ use yew::prelude::*;
 
 /// A larger stage magnifies the drawing, so that a laptop and a projector show what a phone shows.
 const REFERENCE_SIZE: Point = Point { x: 520.0, y: 400.0 };
-/// The most sentences below the stage.
+/// The most sentences on the last press.
 const NEWS_MAX: usize = 2;
+/// How many earlier presses keep a line above those sentences, so that a win shows its causes.
+const EARLIER_NEWS_MAX: usize = 3;
 
 /// A button that keeps the focus when it cannot be used.
 pub fn button(role: &'static str, class: &'static str, face: Html, on: Option<Callback<MouseEvent>>) -> Html {
@@ -73,6 +75,7 @@ impl Controller {
                     { self.stage(ctx) }
                     { self.harm_line(prefs.lang()) }
                     <div class="challenge__news">
+                        { self.earlier_news(prefs.lang()) }
                         <p data-asks={(is_stuck || is_dared).then_some("")}>{ &news }</p>
                         { self.definition(&news, prefs.lang()) }
                     </div>
@@ -184,6 +187,12 @@ impl Controller {
         if news.is_empty() && !self.attempt.is_solved() { standstill() } else { news }
     }
 
+    fn earlier_news(&self, lang: Lang) -> Option<Html> {
+        let lines = matches!(self.view, View::Attempt).then(|| self.attempt.earlier_news(EARLIER_NEWS_MAX, lang))?;
+        let items = lines.iter().map(|line| html! { <li>{ self.names.apply(line) }</li> });
+        (!lines.is_empty()).then(|| html! { <ol class="challenge__earlier">{ for items }</ol> })
+    }
+
     /// What a technical term of the caption means.
     fn definition(&self, news: &str, lang: Lang) -> Option<Html> {
         let verdict = self.replay().into_iter().flat_map(|replay| replay.sentences(lang));
@@ -287,9 +296,11 @@ impl Controller {
                 </div>
             };
         }
+        let only_tool = self.attempt.only_way_on();
+        let class = |tool: Option<usize>| if tool == only_tool { "btn btn--primary" } else { "btn" };
         let tools = self.attempt.buttons(lang).into_iter().enumerate().map(|(index, tool)| {
             let on = (!tool.offers.is_empty()).then(|| scope.callback(move |_| Msg::Tool(index)));
-            button("tool", "btn", self.names.apply(&tool.label).into(), on)
+            button("tool", class(Some(index)), self.names.apply(&tool.label).into(), on)
         });
         let step = pace
             .step
@@ -300,7 +311,7 @@ impl Controller {
                 <div class="challenge__clock">
                     { button("undo", "btn", lang.pick("Undo", "撤销").into(), self.attempt.can_undo().then(|| scope.callback(|_| Msg::Undo))) }
                     { button("step", "btn", step.into(), Some(scope.callback(|_| Msg::Step))) }
-                    { button("forward", "btn btn--primary", html! { <>{ lang.pick("Go on", "继续") }{ icon(Sign::Play) }</> }, Some(scope.callback(|_| Msg::GoOn))) }
+                    { button("forward", class(None), html! { <>{ lang.pick("Go on", "继续") }{ icon(Sign::Play) }</> }, Some(scope.callback(|_| Msg::GoOn))) }
                 </div>
             </>
         }
