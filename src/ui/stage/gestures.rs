@@ -94,7 +94,7 @@ impl Stage {
         let (Some(tool), Some(svg), true) = (props.tool, self.svg.cast::<Element>(), event.is_primary()) else {
             return false;
         };
-        let (area, zoom) = (svg.get_bounding_client_rect(), self.zoom(props));
+        let (area, zoom) = (svg.get_bounding_client_rect(), self.size.x / self.board.size.x);
         let at = Point {
             x: (f64::from(event.client_x()) - area.left()) / zoom,
             y: (f64::from(event.client_y()) - area.top()) / zoom,

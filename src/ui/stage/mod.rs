@@ -36,7 +36,7 @@ use crate::ui::browser::prose::Prose;
 use crate::ui::browser::size::Watch;
 use crate::ui::stage::terms::{Named, Part, legend};
 use gestures::{GESTURES_SLOT, Press, RESTING_BOARD_SLOT};
-use kit::board::{Board, Changes, DrawnMarks, Layout, Marks, Showing, Staging};
+use kit::board::{Board, Changes, DrawnMarks, Fitting, Layout, Marks, Showing, Staging};
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -160,6 +160,7 @@ pub struct Stage {
     watch: Option<Watch>,
     size: Point,
     layout: Layout,
+    fitting: Fitting,
     board: Rc<Board>,
     marks: DrawnMarks,
     press: Press,
@@ -188,6 +189,7 @@ impl Component for Stage {
             watch: None,
             size: ctx.props().first_size.unwrap_or(if is_narrow { PHONE_SIZE } else { LAPTOP_SIZE }),
             layout: if ctx.props().is_compact { Layout::compact() } else { Layout::default() },
+            fitting: Fitting::default(),
             board: Rc::default(),
             marks: DrawnMarks::default(),
             press: Press::default(),
@@ -335,7 +337,8 @@ impl Stage {
 
     /// Finds the facts that have changed and the nodes that have crashed since the board was last drawn.
     fn note_changes(&mut self, props: &StageProps, before: &StageProps) {
-        if props.lang != before.lang {
+        // Neither a translation nor a run that starts again is a change of what a node holds.
+        if props.lang != before.lang || props.staging.stepped_at < before.staging.stepped_at {
             self.layout.changes = Changes::default();
         }
         let stays_paused = props.resting.is_some() && before.resting.is_some();
@@ -362,7 +365,6 @@ impl Stage {
 
     fn draw(&mut self, props: &StageProps) {
         let (x, y) = (self.size.x / self.zoom(props), self.size.y / self.zoom(props));
-        self.layout.update(&props.staging, Point { x, y });
         let name_of = |glyph: &Glyph| Some(legend(props.prose?).find(|kind| kind.is_of(glyph))?.name);
         let hint = || {
             if is_touch() { &words::TAP } else { &words::CLICK }
@@ -374,15 +376,20 @@ impl Stage {
             name_of: &name_of,
         };
         let (staging, marks) = (&*props.staging, props.marks.clone().unwrap_or_default());
-        let (mut board, marks) = match GESTURES_SLOT.get().map(|it| &it.board).or(RESTING_BOARD_SLOT.get()) {
-            Some(build) => build(staging, &marks, &self.layout, showing, self.is_narrow()),
-            None => (Board::moving(staging, &self.layout, showing), DrawnMarks::default()),
+        let is_narrow = self.is_narrow();
+        let mut draw = |layout: &Layout| match GESTURES_SLOT.get().map(|it| &it.board).or(RESTING_BOARD_SLOT.get()) {
+            Some(build) => {
+                let (board, drawn_marks) = build(staging, &marks, layout, showing, is_narrow);
+                self.marks = drawn_marks;
+                board
+            }
+            None => Board::moving(staging, layout, showing),
         };
+        let mut board = self.fitting.draw(&mut self.layout, staging, Point { x, y }, showing.resting, &mut draw);
         self.hinted = node_for_hint(&board, staging).filter(|_| props.coach);
         if let Some(server) = self.hinted {
             board.hint(&self.layout, server, hint().get(props.lang));
         }
-        self.marks = marks;
         self.board = Rc::new(board);
     }
 }

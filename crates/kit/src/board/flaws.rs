@@ -5,9 +5,10 @@
 //! and the items that found no space (`missing`).
 
 use super::Board;
+use super::room::Target;
 use super::svg::{Svg, coordinates, grown, joined, px};
 use crate::scene::Area;
-use engine::sim::Micros;
+use engine::sim::{Micros, NodeId};
 
 /// Two boxes may overlap by this many pixels without counting as a flaw.
 const TOLERANCE: f64 = 1.0;
@@ -25,6 +26,11 @@ impl Board {
             flaws.extend(overlapping.map(|(_, other)| format!("“{words}” meets “{other}”")));
         }
         flaws
+    }
+
+    /// Whether a node's fact has a row or a callout.
+    pub fn draws_fact(&self, node: NodeId, fact: &'static str) -> bool {
+        self.room.area_of(Target::Fact(node, fact)).is_some()
     }
 
     /// The texts that a message covers at the time `now`, apart from its own label.

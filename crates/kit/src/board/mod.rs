@@ -13,6 +13,7 @@ mod backdrop;
 mod capsule;
 mod changes;
 mod disc;
+mod fitting;
 mod flaws;
 mod flights;
 mod gathering;
@@ -41,6 +42,7 @@ mod trails;
 
 pub use capsule::Look;
 pub use changes::Changes;
+pub use fitting::Fitting;
 pub use flights::Flights;
 pub use history::History;
 pub use lanes::{Arrow, Band, BandKind, Flag, FlagKind, Lanes, Strip};

@@ -76,6 +76,7 @@ pub fn draw(card: &Card, staging: &Staging, layout: &Layout, room: &mut Occupanc
         let found = place_on_subject(pin, &areas, &placed_pins, staging, room);
         if found.is_none() {
             room.missing.push(format!("pin {number} has no place"));
+            room.unplaced_pin_count += 1;
         }
         let Some(pin_area) = found.or_else(|| nearby(pin, card, layout, room)) else {
             continue;

@@ -41,8 +41,10 @@ pub struct Occupancy {
     pub targets: Vec<(Target, Area)>,
     /// The nodes that are left out.
     pub absent: Vec<NodeId>,
-    /// A description of each item that did not fit, for tests.
+    /// A description of each item that did not fit.
     pub missing: Vec<String>,
+    /// How many of those items are pins.
+    pub unplaced_pin_count: usize,
 }
 
 impl Occupancy {

@@ -44,6 +44,8 @@ pub mod rewind;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod searches;
 #[cfg(not(target_arch = "wasm32"))]
+mod small_phones;
+#[cfg(not(target_arch = "wasm32"))]
 pub mod stage;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod story;

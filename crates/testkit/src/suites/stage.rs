@@ -4,6 +4,7 @@
 //! With `NETSPLIT_SHOTS=FOLDER` the cards are also written there as pages, to be looked at.
 
 use super::drive::{SEEDS, open, walk};
+use super::small_phones;
 use super::story::tracks;
 use super::visible::{Table, unseen};
 use crate::seeds::share;
@@ -52,16 +53,20 @@ pub(super) fn staging(entry: &Tested, run: &Session, card: Option<usize>, lang: 
 }
 
 fn board(entry: &Tested, run: &Session, card: Option<usize>, lang: Lang, size: Point) -> Board {
+    let (staging, mut layout) = (staging(entry, run, card, lang), Layout::default());
+    layout.update(&staging, size);
+    resting_board(entry, run, staging, &layout, lang)
+}
+
+pub(super) fn resting_board(entry: &Tested, run: &Session, staging: Staging, layout: &Layout, lang: Lang) -> Board {
     // A row of the legend begins with a message's letters, and ends with its name.
     let name_of = |glyph: &Glyph| {
         let mut legend = section(entry, lang, "legend").1.lines();
         let row = legend.find(|row| row.split('\t').next() == Some(glyph.letters));
         row?.rsplit('\t').next()
     };
-    let (staging, mut layout) = (staging(entry, run, card, lang), Layout::default());
-    layout.update(&staging, size);
     let showing = Showing { now: run.status().now, resting: true, lang, name_of: &name_of };
-    Board::new(staging, &layout, showing)
+    Board::new(staging, layout, showing)
 }
 
 /// Whether a lesson lays out its own stage. Other lessons get a generic layout, which is checked less strictly.
@@ -152,6 +157,7 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
     // `followed` counts the cards that were played message by message, instead of fast-forwarded.
     let (id, mut followed) = (entry.about.id, 0);
     let (mut replayed, mut offered, mut is_laid_out) = (0, 0, false);
+    let mut undrawn = Vec::new();
     for seed in share(SEEDS.into()) {
         for params in tracks(entry) {
             let name = format!("{id}, seed {seed}");
@@ -167,6 +173,7 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
                     for report in &mut all {
                         report.add_card(entry, run, card, id);
                     }
+                    undrawn.extend(small_phones::undrawn_pins(entry, run, card));
                     replayed += replay_without(entry, run, id);
                     (offered, is_laid_out) = (run.without().len(), has_zones(run));
                 }
@@ -176,7 +183,7 @@ pub fn every_story_can_be_followed_and_read(entry: &Tested) {
     assert!(followed > 0, "{id}: every step of every story skims");
     assert_eq!(replayed, offered, "each replay is offered by a card");
     assert!(replayed > 0 || !is_laid_out, "a lesson with zones offers a replay");
-    let flaws: Vec<String> = all.into_iter().flat_map(|it| it.finish(id)).collect();
+    let flaws: Vec<String> = all.into_iter().flat_map(|it| it.finish(id)).chain(undrawn).collect();
     assert!(flaws.is_empty(), "{id}:\n{}", flaws.join("\n"));
 }
 
