@@ -48,10 +48,9 @@ impl Seat {
 pub(crate) fn plain_id(id: &str) -> String {
     let narrow = |letter: char| match letter {
         '\u{ff01}'..='\u{ff5e}' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
-        _ => letter.to_ascii_lowercase(),
+        _ => letter,
     };
-    let letters = id.trim().chars().map(narrow);
-    letters.map(|letter| letter.to_ascii_lowercase()).collect()
+    id.trim().chars().map(|letter| narrow(letter).to_ascii_lowercase()).collect()
 }
 
 /// The name on a hand-in of a course with own seeds: `Ada (s101)`.

@@ -60,10 +60,6 @@ pub struct Syllabus {
 impl Syllabus {
     /// The syllabus of a query.
     pub fn read(query: &str) -> Result<Self, Trouble> {
-        let assignments = match value(query, "py") {
-            None => Some(Vec::new()),
-            Some(list) => read_assignments(list),
-        };
         let version = version(query);
         let course = match value(query, "l") {
             // `Course::read` refuses an empty list of lessons, so it gets a placeholder.
@@ -72,10 +68,8 @@ impl Syllabus {
             }
             _ => Course::read_as(query, version)?,
         };
-        let stories = match value(query, "s") {
-            None => Vec::new(),
-            Some(list) => read_stories(list).ok_or(Trouble::Damaged)?,
-        };
+        let stories = value(query, "s").map_or(Some(Vec::new()), read_stories).ok_or(Trouble::Damaged)?;
+        let assignments = value(query, "py").map_or(Some(Vec::new()), read_assignments).ok_or(Trouble::Damaged)?;
         let key = value(query, "own").map(str::to_owned);
         if key.as_ref().is_some_and(|key| !is_name(key)) {
             return Err(Trouble::Damaged);
@@ -94,7 +88,7 @@ impl Syllabus {
             stories,
             key,
             hides_solutions,
-            assignments: assignments.ok_or(Trouble::Damaged)?,
+            assignments,
         };
         let is_valid = syllabus.quizzes.iter().all(|quiz| syllabus.has_lesson(&quiz.lesson))
             && syllabus.stories.iter().all(|(lesson, names)| syllabus.allows_stories(lesson, names));
@@ -160,7 +154,7 @@ impl Syllabus {
 
     /// Adds a brief, replacing any with the same task id. `None` if the address would be too long.
     pub fn with_brief(mut self, brief: SetBrief) -> Option<Self> {
-        if self.course.lessons.iter().all(|it| it.lesson != briefs::LESSON) {
+        if !self.has_lesson(briefs::LESSON) {
             self.course.lessons.push(Chosen { tasks: Some(Vec::new()), ..Chosen::all(briefs::LESSON) });
         }
         self.briefs.retain(|it| it.task != brief.task);

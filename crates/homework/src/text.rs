@@ -31,7 +31,7 @@ pub fn decode(bytes: &[u8]) -> Decoded<'_> {
 impl<'a> Decoded<'a> {
     /// What [`decode`] gives for valid UTF-8. It spares the page the tables of other encodings.
     pub fn of_utf8(text: &'a str) -> Self {
-        Self { text: text.strip_prefix('\u{feff}').unwrap_or(text).into(), encoding: None, unguessed: None }
+        Self { text: text.trim_prefix('\u{feff}').into(), encoding: None, unguessed: None }
     }
 
     /// `None` if it has a NUL character, which no text has.

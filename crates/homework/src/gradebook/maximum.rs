@@ -8,7 +8,7 @@ use super::{GRADE_TITLES, Gradebook, Scale};
 use crate::hand_in::{Doubt, Remedy};
 use crate::identity::listed::Listed;
 use crate::marks::Marks;
-use crate::marks::scale::{has_decimal_comma, in_title, is_ambiguous};
+use crate::marks::scale::{has_decimal_comma, in_title, is_ambiguous, number};
 use engine::i18n::{Lang, say};
 
 const MAXIMUM_TITLES: [&str; 3] = ["maximum grade", "最高成绩", "最高分"];
@@ -51,7 +51,6 @@ impl Gradebook {
 
     /// How totals become the grades of a column: by the maximum that is given, or else by the gradebook's.
     pub fn scale(&self, column: usize, given: Option<f64>, marks: &Marks, lang: Lang) -> Result<Scale, Doubt> {
-        let scale = self.own_scale(column);
         let title = self.columns().get(column).map_or("", |title| title);
         if let Some(steps) = self.scale_of_words(column) {
             let message = say!(
@@ -62,8 +61,8 @@ impl Gradebook {
             return Err(Doubt::new(&message, Remedy::OtherFile));
         }
         self.check_quotes(column, lang)?;
-        let unclear = self.disambiguated_maximum(column).filter(|it| is_ambiguous(it));
-        if let Some(written) = unclear.filter(|_| given.is_none()) {
+        let written = self.disambiguated_maximum(column).unwrap_or_default();
+        if given.is_none() && is_ambiguous(&written) {
             let message = say!(
                 lang,
                 "the maximum of {title:?} is written {written:?}, which may have decimals or thousands",
@@ -71,19 +70,17 @@ impl Gradebook {
             );
             return Err(Doubt::new(&message, Remedy::Maximum));
         }
-        match given {
-            Some(_) => Ok(Scale { maximum: given, is_read: false, ..scale }),
-            None if scale.maximum.is_none() => {
-                let message = say!(
-                    lang,
-                    "the gradebook does not say what the maximum of {title:?} is (with one point for each task, it is {})",
-                    "成绩册没有写明 {title:?} 的满分是多少（若每个任务 1 分，则为 {}）",
-                    marks.out_of()
-                );
-                Err(Doubt::new(&message, Remedy::Maximum))
-            }
-            None => Ok(scale),
+        let maximum = given.or(Scale::parse(&written));
+        if maximum.is_none() {
+            let message = say!(
+                lang,
+                "the gradebook does not say what the maximum of {title:?} is (with one point for each task, it is {})",
+                "成绩册没有写明 {title:?} 的满分是多少（若每个任务 1 分，则为 {}）",
+                marks.out_of()
+            );
+            return Err(Doubt::new(&message, Remedy::Maximum));
         }
+        Ok(Scale { maximum, is_read: given.is_none(), has_comma: self.has_comma(column, &written) })
     }
 
     /// A quote that is not closed takes the following rows into its cell, and a grade would replace them.
@@ -124,21 +121,13 @@ impl Gradebook {
         })
     }
 
-    /// The scale that the gradebook itself states. The decimal mark is copied from the maximum, or else from the
-    /// column's grades, or else from other cells.
-    pub(super) fn own_scale(&self, column: usize) -> Scale {
-        let written = self.disambiguated_maximum(column).unwrap_or_default();
+    /// Whether the decimal mark is a comma. It is copied from the `maximum`, or else from the column's grades, or else
+    /// from other cells.
+    fn has_comma(&self, column: usize, maximum: &str) -> bool {
         let rows = || self.student_rows().map(|it| &self.sheet.records[it.record]);
         let other_cells = rows().flatten().filter(|_| self.sheet.separator != ',');
         let grades = rows().filter_map(|row| row.get(column)).chain(other_cells);
-        let is_decimal = |cell: &&String| {
-            cell.contains(['.', ',']) && !is_ambiguous(cell) && crate::marks::scale::number(cell).is_some()
-        };
-        let sample = [&written].into_iter().chain(grades).find(is_decimal);
-        Scale {
-            maximum: Scale::parse(&written).filter(|_| !is_ambiguous(&written)),
-            is_read: true,
-            has_comma: sample.is_some_and(|it| has_decimal_comma(it)),
-        }
+        let is_decimal = |cell: &&str| cell.contains(['.', ',']) && !is_ambiguous(cell) && number(cell).is_some();
+        [maximum].into_iter().chain(grades.map(String::as_str)).find(is_decimal).is_some_and(has_decimal_comma)
     }
 }

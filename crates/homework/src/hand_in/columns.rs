@@ -91,8 +91,7 @@ pub fn place(titles: &[String], asked: &str) -> Option<usize> {
 
 /// The titles with their numbers, for a message.
 pub fn numbered(titles: &[String]) -> String {
-    let all = (1..).zip(titles).map(|(number, title)| format!("{number} {title:?}"));
-    all.collect::<Vec<_>>().join(", ")
+    kit::join_with((1..).zip(titles).map(|(number, title)| format!("{number} {title:?}")), ", ")
 }
 
 /// An ID without the formatting that platforms and spreadsheets add: `="s101"` gives `s101`, and `20,260,101.00` gives

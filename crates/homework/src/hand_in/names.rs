@@ -24,10 +24,7 @@ const STROKED: [(char, char); 4] = [('đ', 'd'), ('ł', 'l'), ('ø', 'o'), ('ı'
 
 /// The text in Unicode NFC. macOS stores file names decomposed.
 pub(crate) fn composed(text: &str) -> Cow<'_, str> {
-    match text.is_ascii() {
-        true => text.into(),
-        false => ComposingNormalizerBorrowed::new_nfc().normalize(text),
-    }
+    if text.is_ascii() { text.into() } else { ComposingNormalizerBorrowed::new_nfc().normalize(text) }
 }
 
 /// Whether a character is an accent or a tone mark on the letter before it.

@@ -14,7 +14,8 @@ pub struct Given {
     names: Vec<Vec<String>>,
 }
 
-fn cells(rows: &[Vec<String>], column: usize) -> impl Iterator<Item = &str> {
+/// The cells of a column that are not blank.
+pub(super) fn cells(rows: &[Vec<String>], column: usize) -> impl Iterator<Item = &str> {
     rows.iter().filter_map(move |row| row.get(column)).map(|cell| cell.trim()).filter(|cell| !cell.is_empty())
 }
 

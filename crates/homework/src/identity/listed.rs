@@ -4,7 +4,7 @@
 //! headings, are dropped. Moodle's grading worksheet is a special case: its rows begin like "Participant 7001".
 
 use super::folders::may_title_groups;
-use super::given::Given;
+use super::given::{self, Given};
 use super::groups::TITLES;
 use super::roster::is_distinctive;
 use crate::hand_in::columns::{Column, bare_id, column, is_like_id, is_like_name, is_mail};
@@ -151,7 +151,7 @@ fn is_canvas(titles: &[String]) -> bool {
 /// Whether a column counts its rows. They may have been sorted since, or some deleted. Under an unknown title, numbers
 /// that repeat may be those of groups.
 fn has_row_numbers(rows: &[Vec<String>], column: usize, may_repeat: bool) -> bool {
-    let cells = Vec::from_iter(rows.iter().filter_map(|row| row.get(column)).filter(|cell| !cell.is_empty()));
+    let cells = Vec::from_iter(given::cells(rows, column));
     let numbers = Vec::from_iter(cells.iter().filter_map(|cell| bare_id(cell).parse::<u64>().ok()));
     numbers.len() * 2 > cells.len()
         && numbers.iter().all(|number| *number <= 2 * rows.len() as u64)
@@ -241,16 +241,11 @@ fn kinds(titles: &[String], rows: &[Vec<String>], given: &Given) -> (Vec<Option<
     const MANY: (usize, usize) = (2, 5);
     // Whether the column's distinct matching cells number more than this share of the rows.
     let holds = |at: usize, looks_right: fn(&str) -> bool, (numerator, denominator): (usize, usize)| {
-        let cells: BTreeSet<&str> = rows
-            .iter()
-            .filter_map(|row| row.get(at))
-            .map(|cell| cell.trim())
-            .filter(|cell| looks_right(cell))
-            .collect();
+        let cells: BTreeSet<&str> = given::cells(rows, at).filter(|cell| looks_right(cell)).collect();
         cells.len() * denominator > rows.len() * numerator
     };
     for (at, kind) in kinds.iter_mut().enumerate() {
-        let is_empty = rows.iter().filter_map(|row| row.get(at)).all(|cell| cell.trim().is_empty());
+        let is_empty = given::cells(rows, at).next().is_none();
         match kind {
             Some(Column::Name) if is_empty && at > 0 => *kind = None,
             None | Some(Column::Number) if !is_canvas(titles) && has_row_numbers(rows, at, kind.is_some()) => {
@@ -305,25 +300,22 @@ fn participants_name(cells: &[String], has_ids: bool) -> String {
 
 /// The student of a row, if it has an ID or a name.
 fn parse_row(kinds: &[Option<Column>], cells: &[String], record: usize, is_moodle: bool) -> Option<Listed> {
-    let cells_of_kind = |kind| {
-        let cells = kinds.iter().zip(cells).filter(move |(own, _)| **own == kind);
-        cells.map(|(_, cell)| cell.trim()).filter(|cell| cell.contains(char::is_alphanumeric))
-    };
     let first = cells.first().filter(|_| is_moodle && kinds[0].is_none_or(|it| it == Column::Number));
     let participant = first.and_then(|cell| participant(cell.trim()));
     let filled = || cells.iter().enumerate().filter(|(_, cell)| cell.contains(char::is_alphanumeric));
-    let columns_of = |kind| filled().map(|(at, _)| at).filter(move |at| kinds[*at] == Some(kind));
+    let columns_of = |kind| filled().map(|(at, _)| at).filter(move |at| kinds[*at] == kind);
+    let cells_of_kind = |kind| columns_of(kind).map(|at| cells[at].trim());
     let id_cell = |column: usize, cell: &str| IdCell { column, id: plain_id(&bare_id(cell)) };
     let mails = filled().filter(|(_, cell)| is_mail(cell)).map(|(at, _)| at);
-    let id_columns = kit::distinct(columns_of(Column::Id).chain(mails));
+    let id_columns = kit::distinct(columns_of(Some(Column::Id)).chain(mails));
     let mut id_cells = Vec::from_iter(id_columns.into_iter().map(|at| id_cell(at, &cells[at])));
     let ids = kit::distinct(id_cells.iter().map(|cell| cell.id.clone()));
-    let number_cell = columns_of(Column::Number).next().map(|at| id_cell(at, &cells[at]));
+    let number_cell = columns_of(Some(Column::Number)).next().map(|at| id_cell(at, &cells[at]));
     let number_cell = participant.map(|number| id_cell(0, number)).or(number_cell);
     let number = number_cell.as_ref().map(|cell| cell.id.clone());
     id_cells.extend(number_cell);
-    let parts = columns_of(Column::FirstName).chain(columns_of(Column::LastName));
-    let whole = columns_of(Column::Name).next().or(participant.map(|_| 1));
+    let parts = columns_of(Some(Column::FirstName)).chain(columns_of(Some(Column::LastName)));
+    let whole = columns_of(Some(Column::Name)).next().or(participant.map(|_| 1));
     let name_columns = whole.into_iter().chain(parts).collect();
     let [first_names, last_names] =
         [Column::FirstName, Column::LastName].map(|kind| cells_of_kind(Some(kind)).collect::<Vec<_>>());

@@ -61,7 +61,7 @@ fn parts(path: &str) -> (Vec<String>, String) {
     let mut parts = path.split(['/', '\\']);
     let file = parts.next_back().unwrap_or_default();
     let stem = file.rsplit_once('.').map_or(file, |it| it.0);
-    let folders = parts.map(|part| name_in(part.strip_suffix(".zip").unwrap_or(part)));
+    let folders = parts.map(|part| name_in(part.trim_suffix(".zip")));
     let folders = folders.filter(|name| !name.is_empty()).collect();
     (folders, name_in(without_count(stem)))
 }

@@ -163,9 +163,8 @@ impl Sorting<'_> {
                 .iter()
                 .map(|at| original_file_name(&self.pile.files[self.raw_hand_ins[*at].file], &who))
                 .collect();
-            let mut names = owners::names(&paths.iter().map(String::as_str).collect::<Vec<_>>());
-            names.retain(|name| !name.is_empty());
-            let names: BTreeSet<String> = names.into_iter().collect();
+            let names = owners::names(&paths.iter().map(String::as_str).collect::<Vec<_>>());
+            let names: BTreeSet<String> = names.into_iter().filter(|name| !name.is_empty()).collect();
             // Canvas gives the files of one student different names.
             let files: BTreeSet<usize> = group.iter().map(|at| self.raw_hand_ins[*at].file).collect();
             let has_duplicate_names =
@@ -303,10 +302,8 @@ impl Sorting<'_> {
                 );
                 self.pile.notes.push(Note { words: words.replace(char::is_control, ""), is_loss: false });
             }
-            (raw.name, raw.basis) = match name.is_empty() {
-                true => (path.to_owned(), Basis::File),
-                false => (name, Basis::Folder),
-            };
+            (raw.name, raw.basis) =
+                if name.is_empty() { (path.to_owned(), Basis::File) } else { (name, Basis::Folder) };
         }
     }
 }

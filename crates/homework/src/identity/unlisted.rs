@@ -6,7 +6,7 @@ use crate::hand_in::Student;
 use crate::hand_in::names::{agrees, contradict, id_key, name_key};
 use crate::hand_in::who::Basis;
 use crate::seat::{plain_id, unsigned_retyped};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A list that is made from the hand-ins.
 pub struct Unlisted {
@@ -94,8 +94,7 @@ fn own_ids(student: &Student) -> Vec<String> {
 
 /// Accents may have been left out, but "Lê An" and "Lệ An" are two people.
 fn have_one_spelling(one: &str, other: &str) -> bool {
-    let accented = |name: &str| Vec::from_iter(name.to_lowercase().chars().filter(|it| !it.is_ascii()));
+    let accented = |name: &str| BTreeSet::from_iter(name.to_lowercase().chars().filter(|it| !it.is_ascii()));
     let (own, others) = (accented(one), accented(other));
-    let is_within = |few: &[char], many: &[char]| few.iter().all(|letter| many.contains(letter));
-    is_within(&own, &others) || is_within(&others, &own)
+    own.is_subset(&others) || others.is_subset(&own)
 }

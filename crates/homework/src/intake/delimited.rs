@@ -3,15 +3,13 @@
 use super::bounds::{CELLS_MAX, Excess, ROWS_MAX, WRITTEN_CELLS_MAX, count};
 use super::header::Header;
 use super::links::{links, unwrapped};
-use super::rows::{ENDS, Record, SEPARATORS, line_cells, records, separator};
+use super::rows::{ENDS, LIST_WIDTH, Record, SEPARATORS, line_cells, records, separator};
 use super::table::Table;
 use serde::de::IgnoredAny;
 use serde_json::Value;
 
 /// How many lines are searched for the header.
 const HEADER_LINES_MAX: usize = 40;
-/// The columns of a list: name, task and link.
-const LIST_WIDTH: usize = 3;
 
 /// Gives a table the rows of a text with separators, until it is too large.
 pub fn read(text: &str, table: &mut Table<'_>) {

@@ -63,12 +63,8 @@ impl Header {
     /// For example, a form exports an empty "Name" column if nobody had to sign in.
     pub(crate) fn without_empty_names(&self, rows: &[&[String]]) -> Option<Self> {
         let is_empty = |at: usize| rows.iter().all(|row| filled_cells(row, &[at]).is_empty());
-        let kind = |(at, title): (usize, &String)| {
-            column(title).filter(|kind| {
-                let identifies_student = [Column::Name, Column::FirstName, Column::LastName, Column::Id].contains(kind);
-                !identifies_student || !is_empty(at)
-            })
-        };
+        let is_name_or_id = |kind: Column| kind.is_name() || kind == Column::Id;
+        let kind = |(at, title): (usize, &String)| column(title).filter(|kind| !is_name_or_id(*kind) || !is_empty(at));
         let kinds: Vec<_> = self.titles.iter().enumerate().map(kind).collect();
         self.names.iter().any(|at| is_empty(*at)).then(|| Self::with_kinds(&self.titles, &kinds))
     }

@@ -22,7 +22,7 @@ const SEPARATORS: [char; 7] = [',', ';', '\t', '|', '\u{ff0c}', '\u{ff1b}', '\u{
 const WRAPPING: [char; 10] = ['"', '<', '>', '[', ']', '`', '*', '_', ':', '\u{ff1a}'];
 
 /// All known tasks.
-#[derive(Copy, Clone)]
+#[derive(Copy, Clone, Default)]
 pub struct Tasks<'a>(pub &'a [TaskName]);
 
 impl Tasks<'_> {

@@ -142,10 +142,7 @@ pub(crate) fn unwrapped(text: &str) -> Cow<'_, str> {
             copied_until = end;
         }
     }
-    match copied_until {
-        0 => text.into(),
-        _ => (mended + &text[copied_until..]).into(),
-    }
+    if copied_until == 0 { text.into() } else { (mended + &text[copied_until..]).into() }
 }
 
 /// The whole link in which a mail gateway has written `_` as `-5F` and `-` as `-2D`.

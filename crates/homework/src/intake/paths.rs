@@ -23,8 +23,7 @@ const TIME_FIELDS: usize = 5;
 pub fn students(paths: &[&str]) -> Vec<Option<Who>> {
     let guesses: Vec<Vec<Who>> = paths.iter().map(|path| parts(path).filter_map(canvas).collect()).collect();
     let mut nested_names = BTreeMap::<&String, BTreeSet<&String>>::new();
-    for pair in guesses.iter().flat_map(|chain| chain.windows(2)) {
-        let (outer, inner) = (&pair[0], &pair[1]);
+    for [outer, inner] in guesses.iter().flat_map(|chain| chain.array_windows::<2>()) {
         nested_names.entry(&outer.ids[0]).or_default().insert(&inner.name);
     }
     // A folder that matches Canvas's pattern is no student's if it contains several students' files, or contains one

@@ -10,7 +10,7 @@ const STUDENT_LINE: &str = "# student:";
 /// A program as the page saves it: after a line with its assignment, and one with its student's name and ID.
 pub fn signed_source(assignment: &str, student: &str, source: &str) -> String {
     let head = format!("# netsplit: {assignment}\n");
-    let mut source = source.strip_prefix(&head).unwrap_or(source);
+    let mut source = source.trim_prefix(&head);
     if source.starts_with(STUDENT_LINE) {
         source = source.split_once('\n').map_or("", |(_, rest)| rest);
     }

@@ -27,6 +27,13 @@ pub struct Location<'a> {
     pub who: Option<&'a Who>,
 }
 
+impl Location<'_> {
+    /// The path of a file that lies in this one.
+    fn path_of(&self, name: &str) -> String {
+        format!("{}/{name}", self.path)
+    }
+}
+
 impl Intake<'_> {
     /// Reads a file, and keeps nothing of one that is past a limit.
     pub(super) fn all_or_nothing(&mut self, location: Location<'_>, bytes: &[u8]) -> Result<(), String> {
@@ -136,15 +143,12 @@ impl Intake<'_> {
 
     /// Reads one of several files in another. If it is past a limit, the others are still read.
     fn inner(&mut self, parent: Location<'_>, name: &str, bytes: &[u8]) -> Result<(), String> {
-        let path = format!("{}/{name}", parent.path);
+        let path = parent.path_of(name);
         let location = Location { path: &path, depth: parent.depth + 1, ..parent };
         if let Err(why) = self.all_or_nothing(location, bytes) {
             self.skip(location, &why, SkipKind::Unread)?;
         }
-        match self.raw_hand_ins.len() - self.before > ROWS_MAX {
-            true => Err(Excess::Rows.words(self.lang)),
-            false => Ok(()),
-        }
+        if self.raw_hand_ins.len() - self.before > ROWS_MAX { Err(Excess::Rows.words(self.lang)) } else { Ok(()) }
     }
 
     fn program(&mut self, location: Location<'_>, bytes: &[u8]) -> Result<(), String> {
@@ -271,7 +275,7 @@ impl Intake<'_> {
         let mut audit = Audit::new(taken);
         for (name, bytes) in archive.parts(|name| name.split('/').any(is_systems_own)) {
             audit.search(&bytes);
-            let (path, who) = (format!("{}/{name}", location.path), location.who.cloned());
+            let (path, who) = (location.path_of(&name), location.who.cloned());
             let links = Some(std::mem::take(&mut audit.unread)).filter(|it| !it.is_empty());
             self.unread.extend(links.map(|links| Unread { path, who, links }));
         }
@@ -321,7 +325,7 @@ impl Intake<'_> {
         }
         let is_alone = files.len() == 1;
         for (at, name) in &files {
-            let path = format!("{}/{name}", location.path);
+            let path = location.path_of(name);
             let inner = Location { path: &path, depth: location.depth + 1, ..location };
             match archive.read(*at, self.lang) {
                 Ok(bytes) if is_alone => self.file(inner, &bytes)?,
@@ -331,10 +335,7 @@ impl Intake<'_> {
                 Err(Refusal::Damaged) => self.damaged(inner)?,
             }
         }
-        match files.is_empty() {
-            true => self.take(location, Vec::new()),
-            false => Ok(()),
-        }
+        if files.is_empty() { self.take(location, Vec::new()) } else { Ok(()) }
     }
 
     fn mail(&mut self, location: Location<'_>, parts: Vec<mail::Part>) -> Result<(), String> {
@@ -352,19 +353,11 @@ impl Intake<'_> {
                         "this part of the mail cannot be decoded; save it from your mail program, or ask for it again",
                         "邮件的这一部分无法解码；请用邮件程序把它另存出来，或请对方重新发送"
                     );
-                    self.skip(
-                        Location { path: &format!("{}/{name}", location.path), ..location },
-                        &why,
-                        SkipKind::Lost,
-                    )?;
+                    self.skip(Location { path: &location.path_of(&name), ..location }, &why, SkipKind::Lost)?;
                 }
                 mail::Part::Signature(name) => {
                     let why = say!(self.lang, "it seems to belong to the signature", "它看起来是邮件签名的一部分");
-                    self.skip(
-                        Location { path: &format!("{}/{name}", location.path), ..location },
-                        &why,
-                        SkipKind::Empty,
-                    )?;
+                    self.skip(Location { path: &location.path_of(&name), ..location }, &why, SkipKind::Empty)?;
                 }
                 mail::Part::File(name, bytes) => {
                     self.inner(location, &name, &bytes)?;
@@ -372,10 +365,7 @@ impl Intake<'_> {
                 }
             }
         }
-        match written.is_empty() && has_files {
-            true => Ok(()),
-            false => self.take(location, written),
-        }
+        if written.is_empty() && has_files { Ok(()) } else { self.take(location, written) }
     }
 
     /// Takes the hand-ins of one file.

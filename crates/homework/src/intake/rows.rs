@@ -7,7 +7,7 @@ use super::bounds;
 use std::ops::Range;
 
 /// A list has a name, a task and a link in each row.
-const LIST_WIDTH: usize = 3;
+pub const LIST_WIDTH: usize = 3;
 /// The possible column separators, likeliest first.
 pub(crate) const SEPARATORS: [char; 3] = [',', ';', '\t'];
 /// The line terminators, used singly or together.

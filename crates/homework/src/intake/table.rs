@@ -15,7 +15,7 @@ use super::json_cell;
 use super::lines::{Tasks, find_hand_ins, find_hand_ins_after};
 use super::links::{links, unwrapped};
 use super::programs::{is_pasted_in, pasted_words};
-use super::rows::ENDS;
+use super::rows::{ENDS, LIST_WIDTH};
 use crate::hand_in::columns::{is_like_time, is_mail};
 use crate::hand_in::label::{Label, Labeller};
 use crate::hand_in::who::Who;
@@ -34,13 +34,13 @@ const CLUE_BYTES_MAX: usize = 128;
 /// How many rows are searched for the author on a report's cover page.
 const COVER_ROWS_MAX: usize = 20;
 /// The columns of name, task and link in a list without a header.
-const LIST_COLUMNS: [usize; 3] = [0, 1, 2];
-const LIST_WIDTH: usize = LIST_COLUMNS.len();
+const LIST_COLUMNS: [usize; LIST_WIDTH] = [0, 1, 2];
 /// A text of this length is not taken for the names of attachments.
 const ATTACHMENTS_BYTES_MAX: usize = 512;
 const UPLOAD_ENDINGS: [&str; 6] = [".py", ".txt", ".json", ".zip", ".pdf", ".docx"];
 
 /// Takes in a table row by row.
+#[derive(Default)]
 pub struct Table<'a> {
     tasks: Tasks<'a>,
     chosen: Columns,
@@ -80,29 +80,7 @@ pub struct Table<'a> {
 
 impl<'a> Table<'a> {
     pub fn new(tasks: Tasks<'a>, chosen: Columns, lang: Lang) -> Self {
-        Self {
-            tasks,
-            chosen,
-            lang,
-            sheet: Vec::new(),
-            plain_sheets: None,
-            header: None,
-            pending: Vec::new(),
-            size: Size::default(),
-            excess: None,
-            raw_hand_ins: Vec::new(),
-            doubts: Vec::new(),
-            notes: Vec::new(),
-            teachers_links: BTreeSet::new(),
-            skipped: 0,
-            titles: Vec::new(),
-            has_chosen: false,
-            has_scores: false,
-            has_program: false,
-            is_in_document: false,
-            author: None,
-            labeller: Labeller::default(),
-        }
+        Self { tasks, chosen, lang, ..Self::default() }
     }
 
     pub(crate) const fn is_too_large(&self) -> bool {

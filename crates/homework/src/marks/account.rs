@@ -1,6 +1,6 @@
 //! The short account that ends a grading: what was read, who was found and how, and whose total is in doubt.
 
-use super::Marks;
+use super::{Mark, Marks};
 use crate::hand_in::who::Basis;
 use crate::hand_in::{Doubt, Pile, Remedy};
 use crate::identity::class::Class;
@@ -21,13 +21,10 @@ impl Marks {
 
     /// The files of this pile that were read and skipped, the students, and by what they were recognised.
     pub fn account(&self, pile: &Pile, lang: Lang) -> String {
-        let ((all, skipped), students) = (
-            pile.counts,
-            self.marks
-                .iter()
-                .filter(|mark| !mark.is_absent && (mark.has_work || !mark.unread.is_empty() || !mark.is_withheld))
-                .count(),
-        );
+        let (all, skipped) = pile.counts;
+        let is_counted =
+            |mark: &&Mark| !mark.is_absent && (mark.has_work || !mark.unread.is_empty() || !mark.is_withheld);
+        let students = self.marks.iter().filter(is_counted).count();
         let read = all - skipped;
         let counts = say!(
             lang,

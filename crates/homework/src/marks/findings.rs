@@ -128,10 +128,8 @@ impl<'a> Class<'a> {
         let others = all.iter().filter(|other| **other != self.author_of(hand_in)).take(OTHERS_NAMED);
         let names: Vec<&str> = others.map(|other| self.authors[*other].name).collect();
         let (more, names) = (all.len() - 1 - names.len(), names.join(self.lang.pick(", ", "、")));
-        let what = match hand_in.is_program {
-            true => self.lang.pick("program", "程序"),
-            false => self.lang.pick("run", "运行"),
-        };
+        let what =
+            if hand_in.is_program { self.lang.pick("program", "程序") } else { self.lang.pick("run", "运行") };
         match more {
             0 => say!(self.lang, "same {what} as {names}", "与 {names} 的{what}相同"),
             _ => say!(self.lang, "same {what} as {names} and {more} more", "与 {names} 及另外 {more} 人的{what}相同"),

@@ -129,7 +129,7 @@ impl Finding {
 }
 
 /// One student's marks.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Mark {
     /// The student's name.
     pub name: String,
@@ -163,15 +163,8 @@ impl Mark {
             name: name.to_owned(),
             id: id.cloned().unwrap_or_default(),
             hand_ins: vec![None; rules.tasks.len()],
-            total: 0,
-            notes: Vec::new(),
-            is_absent: false,
             records,
-            is_withheld: false,
-            has_work: false,
-            is_unsure: false,
-            unset_tasks: BTreeSet::new(),
-            unread: Vec::new(),
+            ..Self::default()
         }
     }
 
@@ -355,12 +348,8 @@ impl Marks {
             if own.is_empty() && !author.is_open {
                 own.push(marks.len());
                 let typed_id = unsigned(&author.sources[0].typed).1.map(str::to_owned);
-                marks.push(Mark::blank(
-                    author.name,
-                    author.student.ids.first().or(typed_id.as_ref()),
-                    Vec::new(),
-                    rules,
-                ));
+                let id = author.student.ids.first().or(typed_id.as_ref());
+                marks.push(Mark::blank(author.name, id, Vec::new(), rules));
                 authors.push(Vec::new());
             }
             own.iter().for_each(|index| authors[*index].push(author));

@@ -160,13 +160,11 @@ impl Asking<'_> {
             let ids = Vec::from_iter(work.given_ids());
             !ids.is_empty() && ids.iter().all(|id| roster.with_id(id) == *rows) && rows.iter().copied().all(lacks_work)
         };
-        let seats = self.seats.into_iter();
-        let with_typed_seeds = Vec::from_iter(hand_ins.iter().copied().filter(|at| {
-            let hand_in = &self.checked[*at];
-            seats.clone().any(|seats| {
-                seats.has_typed_seeds(hand_in) && seats.owner(hand_in).is_some_and(|it| !it.rows.is_empty())
-            })
-        }));
+        let has_listed_typed_seeds = |at: &usize| {
+            let (Some(seats), hand_in) = (self.seats, &self.checked[*at]) else { return false };
+            seats.has_typed_seeds(hand_in) && seats.owner(hand_in).is_some_and(|it| !it.rows.is_empty())
+        };
+        let with_typed_seeds = Vec::from_iter(hand_ins.iter().copied().filter(has_listed_typed_seeds));
         OpenSubmission {
             label: work_label(work),
             words: self.why_open(work, open),

@@ -24,12 +24,8 @@ impl Marks {
             let numbers = Vec::from_iter(numbers.map(|number| number.map(|it| it.to_string()).unwrap_or_default()));
             let (notes, grade) =
                 (mark.notes.join(" | "), scale.map(|scale| scale.grade(mark, self).unwrap_or_default()));
-            text += &csv([&mark.name, &mark.id]
-                .into_iter()
-                .chain(&numbers)
-                .chain([&notes])
-                .chain(&grade)
-                .map(String::as_str));
+            let cells = [&mark.name, &mark.id].into_iter().chain(&numbers).chain([&notes]).chain(&grade);
+            text += &csv(cells.map(String::as_str));
             text.push('\n');
         }
         text

@@ -17,7 +17,7 @@ use std::sync::OnceLock;
 use xxhash_rust::xxh64::xxh64;
 
 /// A hand-in for one task, replayed.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Checked {
     /// An index into [`crate::intake::Pile::students`].
     pub student: usize,
@@ -55,16 +55,7 @@ impl Checked {
             source: hand_in.source,
             label: hand_in.label.clone(),
             grade,
-            task: None,
-            link: None,
-            seed: 0,
-            print: None,
-            has_few_answers: false,
-            is_sites: false,
-            is_program: false,
-            is_unchecked: false,
-            is_unread: false,
-            property: None,
+            ..Self::default()
         }
     }
 
@@ -165,10 +156,7 @@ impl Checker {
             }
             checked
         };
-        match tasks.is_empty() {
-            true => vec![base],
-            false => tasks.iter().map(for_task).collect(),
-        }
+        if tasks.is_empty() { vec![base] } else { tasks.iter().map(for_task).collect() }
     }
 
     /// Sets the hash of a run up to the step that solves a task, and whether it is one of the site's. A task opens paused

@@ -100,10 +100,7 @@ impl Code {
     /// Its program, in the language that it was written for. `None` if the host cannot run it.
     pub fn compile(&self, python: &Python) -> Option<Program> {
         let program = Program::new(python, &self.source).ok()?;
-        match self.is_released {
-            true => program.released(),
-            false => Some(program),
-        }
+        if self.is_released { program.released() } else { Some(program) }
     }
 
     fn key(&self) -> (&'static str, String, bool) {

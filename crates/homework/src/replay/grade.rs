@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 pub const COLUMNS: [&str; 7] = ["name", "task", "solved", "why", "steps", "faults", "digest"];
 
 /// The result of grading a submission.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 pub struct Grade {
     /// Whose it is.
     pub name: String,
