@@ -141,8 +141,9 @@ impl Filling {
             self.has_failed = true;
             return;
         };
-        // One core is left to the page, which would otherwise stall.
-        self.workers.resize_with((cores() - 1).clamp(1, WORKERS_MAX) as usize, Worker::default);
+        // One core is left to the page, unless there are only two: one worker would take nearly twice as long.
+        let count = if cores() <= 2 { cores() } else { WORKERS_MAX.min(cores() - 1) };
+        self.workers.resize_with(count as usize, Worker::default);
         if ordered.as_ref() != Some(self.table()) {
             return;
         }
