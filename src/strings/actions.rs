@@ -52,6 +52,7 @@ tables! {
     speed_own: "other", "自定";
     speed_times: "1 s here is {0} in the system", "现实中的 1 秒是系统中的 {0}";
     step_at: "Step {0}", "第 {0} 步";
+    step_meaning: "Each step is one event: a message arrives, a timer fires, or you act.", "每一步是一个事件：消息到达、定时器触发，或你的一次操作。";
     question_waits: "The story has a question for you.", "有一道预测题等你回答：见讲解栏。";
 
     // Timeline

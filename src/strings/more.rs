@@ -177,8 +177,8 @@ tables! {
         "节点。颜色表示任期、角色或状态。带磁盘图标的内容在崩溃后仍然保留。";
     shape_down: "A node that has crashed.", "已崩溃的节点。";
     shape_arc: "A timer, as a bar or a ring: it fires when that has run out.", "定时器，画成长条或圆环：走完时触发。";
-    shape_message: "A message. Its shape and colour are its kind. A filled one asks, an outlined one answers, and a grey dot is periodic.",
-        "消息。形状和颜色表示种类：实心的是请求，空心的是答复，灰点是周期性消息。";
+    shape_message: "A message. Its shape and colour are its kind. A filled one asks, an outlined one answers, and a grey dot is routine, such as a heartbeat.",
+        "消息。形状和颜色表示种类：实心的是请求，空心的是答复，灰点是心跳之类的例行消息。";
     shape_lost: "A lost message, shown where it was lost.", "丢失的消息，停在丢失的地方。";
     shape_cut: "A cut link.", "被切断的链路。";
     shape_cells: "What a node stores, such as its log. Solid: settled. Dashed: not settled yet, or a copy.",

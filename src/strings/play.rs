@@ -25,7 +25,7 @@ tables! {
     in_flight: "List of the messages in flight", "在途消息列表";
     all_in_flight: "The whole list ({0})", "完整列表（{0}）";
     none_in_flight: "No message is in flight.", "没有在途的消息。";
-    only_periodic: "Only periodic messages are in flight.", "在途的只有周期性消息。";
+    only_periodic: "Only routine messages, such as heartbeats, are in flight.", "在途的只有心跳之类的例行消息。";
     state: "State", "状态";
 
     // The tab
@@ -36,8 +36,8 @@ tables! {
     followed: "What followed", "随后发生的事";
     now: "Now:", "现在：";
     no_lines: "Nothing notable has happened since.", "此后还没有发生值得一提的事。";
-    one_more_step: "+ 1 step", "+ 1 步";
-    more_steps: "+ {0} steps", "+ {0} 步";
+    one_more_step: "Show 1 step", "展开 1 步";
+    more_steps: "Show {0} steps", "展开 {0} 步";
     fewer_steps: "Fewer", "收起";
     same_outcome: "the same", "相同";
     show_earlier: "Show earlier acts", "查看更早的操作";
@@ -67,7 +67,6 @@ tables! {
     outcome_stays: "Unless you act again, this outcome does not change in the next {0}.", "除非你再做点什么，否则这个结果在接下来的 {0} 内不会改变。";
     outcome_varies: "There is no final outcome in the next {0}: at least one side keeps changing.", "接下来的 {0} 内没有最终结果：至少有一侧还在不断变化。";
     side_so_far: "{0}, so far", "{0}（到目前为止）";
-    side_varies: "{0}, so far, with no end in sight", "{0}（到目前为止，看不到最终结果）";
     side_at: "{0}, at {1}", "{0}（{1} 时）";
     same_acts: "Same acts: {0}", "同样的操作：{0}";
     watch: "Watch", "观看";
@@ -78,6 +77,7 @@ tables! {
 
     // The table of logs
     logs: "Logs", "日志";
+    compare_logs: "Compare logs", "对比日志";
     logs_from: "First column shown", "显示的第一列";
     logs_down: "crashed", "已崩溃";
     logs_stored: "stored", "已存储";
@@ -99,7 +99,7 @@ tables! {
     reading: "Normal", "正常";
     fast: "Fast", "快速";
     fastest: "Fastest", "最快";
-    skip: "Skip", "快进";
+    skip: "Skip ahead", "快进";
     skip_hint: "Skip to the next change of the goal, the outcome or the next event", "快进到条件变化、得出结果或下一个事件";
 
     // Tasks
@@ -120,7 +120,7 @@ tables! {
     // A lecture
     see_as: "See as this node", "以这个节点的视角看";
     you_are: "You are {0}.", "你是 {0}。";
-    see_as_note: "You see only your own state and what has reached you. Cause a fault with “Break or send”. Can you tell from here what it was?", "你只能看到自己的状态和收到的消息。用“故障与请求”制造一个故障：从这里能看出是什么故障吗？";
+    see_as_note: "You see only your own state and what has reached you. Cause a fault with “Faults and requests”. Can you tell from here what it was?", "你只能看到自己的状态和收到的消息。用“故障与请求”制造一个故障：从这里能看出是什么故障吗？";
     see_all: "See everything", "回到全局视角";
     see_story: "Back to the story", "回到讲解";
     add_to_story: "Add to my story", "加入我的故事";

@@ -135,3 +135,18 @@ fn two_proposers_do_not_swap_places() {
     act(&mut run, "partition P1,A1,A2 | P2,A3,A4,A5,L1");
     assert_eq!(is_left(board(&run, LAPTOP, true)), before);
 }
+
+#[test]
+fn a_server_that_is_cut_off_alone_keeps_its_place() {
+    let places = |board: Board| Vec::from_iter(board.figures.iter().map(|figure| figure.area.at));
+    for size in [LAPTOP, Point { x: 922.0, y: 450.0 }] {
+        for alone in 1..=5 {
+            let mut run = raft_with_leader();
+            let before = places(board(&run, size, true));
+            let others = Vec::from_iter((1..=5).filter(|it| *it != alone).map(|it| format!("S{it}")));
+            act(&mut run, &format!("partition S{alone} | {}", others.join(",")));
+            assert!(wall(&board(&run, size, true)).is_some(), "S{alone} at {size:?}");
+            assert_eq!(places(board(&run, size, true)), before, "S{alone} at {size:?}");
+        }
+    }
+}

@@ -49,7 +49,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Accept { ballot, instance, decree } => {
             kind: Data, exchange: Asks, letters: "2a", handler: "on_accept",
-            label: ("accept {ballot}", "请接受 {ballot}"), chip: chip(*decree),
+            label: ("accept ballot {ballot}", "请接受编号 {ballot}"), chip: chip(*decree),
             description: (
                 "2a accept {}, ballot {ballot}, instance {instance}",
                 "2a 请接受 {}，编号 {ballot}，实例 {instance}",
@@ -58,7 +58,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Accepted { instance, vote: Vote { ballot, decree } } => {
             kind: Data, exchange: Answers, letters: "2b", handler: "on_accepted",
-            label: ("accepted {ballot}", "已接受 {ballot}"), chip: chip(*decree),
+            label: ("accepted ballot {ballot}", "已接受编号 {ballot}"), chip: chip(*decree),
             description: (
                 "2b accepted {}, ballot {ballot}, instance {instance}",
                 "2b 已接受 {}，编号 {ballot}，实例 {instance}",

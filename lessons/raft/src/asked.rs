@@ -14,10 +14,11 @@ pub fn command(asked: Command) -> String {
 }
 
 /// A command as it fits the cell of a log.
-pub fn short(asked: Command) -> String {
-    match Change::of(asked) {
-        Some(_) => command(asked),
-        None => register::short(asked),
+pub fn short(asked: Command, lang: Lang) -> String {
+    match (Change::of(asked), asked) {
+        (Some(_), _) => command(asked),
+        (None, Command::Get { key }) => say!(lang, "read {key}", "读 {key}"),
+        (None, _) => register::short(asked),
     }
 }
 

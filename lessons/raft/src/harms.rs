@@ -28,7 +28,7 @@ fn servers(label: impl Into<String>, ids: &[NodeId], lang: Lang) -> Figure {
 
 fn two_leaders(played: &Played<Raft>, lang: Lang) -> Harm {
     let (believers, (_, elected)) = (leaders(played.world), last_elected(played));
-    let promise = servers(lang.pick("believe they lead", "自认为是领导者"), &believers, lang);
+    let promise = servers(lang.pick("think they are leader", "自认为是领导者"), &believers, lang);
     Harm::new(promise, servers(lang.pick("last elected", "最近当选的"), &elected, lang))
         .parted_if(true, believers.into_iter().filter(|id| !elected.contains(id)))
 }

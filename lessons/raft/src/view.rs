@@ -9,7 +9,7 @@ use super::setup::{PARAMS, Story};
 use super::{RaftLesson, asked, outlook};
 use crate::protocol::{AppendResult, Disk, Entry, Index, Message, Raft, Server};
 use crate::words::term_tint;
-use engine::i18n::Lang;
+use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, World};
 use kit::scene::{self, Cell, Column, NodeTable, Pictogram, Point, SceneSet, Zone};
 use kit::session::{Logs, Params, Picture, Place, ViewRow};
@@ -108,17 +108,18 @@ impl Picture for RaftLesson {
 
 /// The last cells of a log, each in the colour of its term, and the number of cells hidden before them. A snapshot
 /// takes the first cell, so it is the first to be hidden. The plate shows the current term, so only an entry of an
-/// earlier term names its own.
-fn strip(disk: &Disk, commit_index: Index) -> (Vec<Cell>, u32) {
+/// earlier term names its own: in full while it is the only entry, and as `t1` once the cells need the room.
+fn strip(disk: &Disk, commit_index: Index, lang: Lang) -> (Vec<Cell>, u32) {
     let snapshot = disk.log.snapshot().map(|snapshot| Cell {
         label: format!("≤{}", snapshot.last_index),
         tint: term_tint(snapshot.last_term),
         solid: true,
     });
     let cell = |(index, entry): (u64, &Entry)| Cell {
-        label: match entry.term == disk.current_term {
-            true => logs::value(entry),
-            false => format!("{} t{}", logs::value(entry), entry.term),
+        label: match (logs::value(entry, lang), entry.term) {
+            (value, term) if term == disk.current_term => value,
+            (value, term) if disk.log.last_index() == 1 => say!(lang, "{value} term {term}", "{value} 任期 {term}"),
+            (value, term) => format!("{value} t{term}"),
         },
         tint: term_tint(entry.term),
         solid: index <= commit_index,
@@ -177,7 +178,7 @@ fn log(disk: &Disk, lang: Lang) -> String {
             true => NOBODY.to_owned(),
             false => asked::command(entry.command),
         };
-        engine::i18n::say!(lang, "{index}: {asked} (term {})", "{index}：{asked}（任期 {}）", entry.term)
+        say!(lang, "{index}: {asked} (term {})", "{index}：{asked}（任期 {}）", entry.term)
     };
     let entries_in_snapshot = disk.log.covered();
     let is_whole = hidden == 0 && entries_in_snapshot == 0;

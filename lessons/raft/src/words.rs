@@ -84,7 +84,12 @@ pub fn term_tint(term: Term) -> Tint {
 pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
     use Message::*;
     let lang = wanted.lang();
-    let (term, value) = (|term| term_chip(term, lang), |command| (asked::short(command), Tint::NEUTRAL));
+    let term = |term| term_chip(term, lang);
+    // The label of a read has the verb already.
+    let value = |command| match command {
+        Command::Get { key } => (key.to_string(), Tint::NEUTRAL),
+        write => (asked::short(write, lang), Tint::NEUTRAL),
+    };
     kit::messages! { wanted, match message {
         RequestVote(it) => {
             kind: Vote, exchange: Asks, letters: "V?", handler: "on_request_vote",
@@ -140,7 +145,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         AppendEntriesReply(Answer { result: Success { match_index }, term, .. }) => {
             kind: Data, exchange: Acks, letters: "ok", handler: "on_append_entries_reply",
-            label: {match match_index { 0 => say!(lang, "ok", "收到"), last => say!(lang, "have entry {last}", "已存到第 {last} 条") }},
+            label: {match match_index { 0 => say!(lang, "ok", "收到"), last => say!(lang, "stored entry {last}", "已存到第 {last} 条") }},
             description: (
                 "log matches up to index {match_index}, term {term}",
                 "日志一致至索引 {match_index}，任期 {term}",
@@ -194,7 +199,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
 fn appends(entries: &[Entry], lang: Lang) -> Capsule {
     match entries {
         [entry] if entry.is_no_op() => Capsule::new(lang.pick("append a no-op", "追加空操作")),
-        [entry] => Capsule::new(lang.pick("append", "追加")).carrying(asked::short(entry.command), Tint::NEUTRAL),
+        [entry] => Capsule::new(lang.pick("append", "追加")).carrying(asked::short(entry.command, lang), Tint::NEUTRAL),
         all => Capsule::new(say!(lang, "append {} entries", "追加 {} 个条目", all.len())),
     }
 }

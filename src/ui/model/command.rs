@@ -98,7 +98,7 @@ pub enum Command {
     ShowTab(&'static str),
     /// Fetches the prose outside the story, which a panel is about to show.
     LoadAllProse,
-    /// *Take over*: shows the timeline and the dock during a story.
+    /// *Show controls*: shows the timeline and the dock during a story.
     ShowControls,
     ToggleTray,
     ToggleInspector,

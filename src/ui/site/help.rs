@@ -11,7 +11,7 @@ use yew::prelude::*;
 static CONTROLS_TITLE: Text = Text::new("In a lesson", "在一课中");
 static CONTROLS: [Text; 4] = [
     Text::new(
-        "Press a node, a link or a message to break it. “Break or send” lists them in words, with every request, and holds the clock until you press Run.",
+        "Press a node, a link or a message to break it. “Faults and requests” lists them in words, with every request, and holds the clock until you press Run.",
         "按下节点、链路或消息，就能让它出故障。“故障与请求”用文字列出它们和全部请求，并让时钟停住，直到你按“运行”。",
     ),
     Text::new(
@@ -29,7 +29,7 @@ static CONTROLS: [Text; 4] = [
 ];
 static TOOL_KEYS: Text =
     Text::new("the tools Crash, Cut, Drop and Delay, and no tool", "工具：崩溃、切断、丢弃、推迟，以及不用工具");
-static TRAY_KEY: Text = Text::new("open or close “Break or send”", "打开或关闭“故障与请求”");
+static TRAY_KEY: Text = Text::new("open or close “Faults and requests”", "打开或关闭“故障与请求”");
 static UP_DOWN: Text = Text::new("the next node, link or message on the stage", "舞台上相邻的节点、链路或消息");
 static PIN: Text = Text::new("What the card's sentence with this number is about.", "卡片上同一编号的句子所说的对象。");
 static TRAIL: Text = Text::new(

@@ -255,6 +255,8 @@ impl Component for Stage {
         });
         let pointer = ctx.link().callback(StageMsg::Pointer);
         let on_key = props.on_pick.filter_reform(move |event| keys::on_key(event, space_opens));
+        // In free play and beside the hint, the messages matter more than the notes.
+        let are_messages_on_top = props.marks.is_some() || props.coach;
         let class = classes!(
             "stage__svg",
             (!props.meant.is_empty()).then_some("stage__svg--cutting"),
@@ -282,10 +284,9 @@ impl Component for Stage {
                 { parts::layer("flights", &board.flights.own) }
                 <g class="nodes" role="group" aria-label={words::NODES.get(lang)}>{ parts::nodes(board, &self.glide_offsets, &self.struck, props) }</g>
                 { parts::layer("flights", &board.flights.over_plates) }
-                // In free play the messages matter most, so they are drawn over the notes instead of under them.
-                if props.marks.is_some() { { parts::layer("notes", &board.notes) } }
+                if are_messages_on_top { { parts::layer("notes", &board.notes) } }
                 <g class="messages" role="group" aria-label={words::MESSAGES.get(lang)}>{ message::all(board, props) }</g>
-                if props.marks.is_none() { { parts::layer("notes", &board.notes) } }
+                if !are_messages_on_top { { parts::layer("notes", &board.notes) } }
                 if board.scene.undrawn > 0 {
                     <text x="50%" y="99%" text-anchor="middle" font-size="14">
                         { fill(Strings::of(lang).undrawn, &[&board.scene.undrawn.to_string()]) }

@@ -74,7 +74,7 @@ pub(in crate::ui) fn steps(
                 if let Some(reason) = reason {
                     <span class="transport__reason" data-role="reason">{ reason }</span>
                 } else {
-                    <span class="transport__step">
+                    <span class="transport__step" title={strings.actions().step_meaning}>
                         { fill(step_template, &[&status.step.to_string(), &status.steps_known.to_string()]) }
                     </span>
                 }

@@ -176,7 +176,7 @@ export default {
     }
     await lesson.showControls();
     const withControls = await boxes();
-    assert.deepEqual(withControls[1], before[1], 'Take over');
+    assert.deepEqual(withControls[1], before[1], 'Show controls');
     await lesson.lookInside();
     assert.deepEqual(await boxes(), withControls, 'the inspector');
     await lesson.lookInside(false);

@@ -13,15 +13,15 @@ function controls(page) {
 }
 
 export default {
-  async 'a card has at most 14 controls, and Take over or a key adds the rest without changing the run'(visits) {
+  async 'a card has at most 14 controls, and Show controls or a key adds the rest without changing the run'(visits) {
     const lesson = await visits.visit({ ...AT_START, ...LAPTOP, calm: true });
     const { page } = lesson;
-    for (const [story, takeOver] of [['raft?story=figure-8', () => lesson.button('Take over').press('Enter')], ['retry?story=storm', () => page.keyboard.press('t')], ['paxos', () => lesson.button('Take over').click()]]) {
+    for (const [story, takeOver] of [['raft?story=figure-8', () => lesson.button('Show controls').press('Enter')], ['retry?story=storm', () => page.keyboard.press('t')], ['paxos', () => lesson.button('Show controls').click()]]) {
       await lesson.revisit(`#/lesson/${story}`);
       await lesson.onward();
       const [few, status] = [await controls(page), await lesson.status()];
       assert.ok(few.length <= 14, `${story}: ${few}`);
-      assert.deepEqual(few.slice(-2), ['Show again', 'Take over']);
+      assert.deepEqual(few.slice(-2), ['Show again', 'Show controls']);
       assert.deepEqual(await findings(page), []);
       await takeOver();
       await page.locator('.transport__play').waitFor();

@@ -26,9 +26,12 @@ export default {
       await visit.skipTo(RESTS);
     };
     await page.getByRole('link', { name: 'Start with 1' }).tap();
+    const filled = page.locator('.challenge .btn--primary');
+    assert.equal(await filled.innerText(), 'Pay 5', 'the only move is the filled button');
     await visit.button('Pay 5').tap();
     await page.locator('.challenge[data-playing=true]').waitFor();
     await visit.skipTo(RESTS);
+    assert.equal(await filled.innerText(), 'Go on');
     await tap(page.locator(FORWARD));
     await page.reload();
     await tap(visit.button('Drop a message…'));
@@ -36,6 +39,7 @@ export default {
     for (let press = 0; press < 2; press++) await tap(page.locator(FORWARD));
     await heading(page, 'You broke it');
     assert.match(await page.innerText('[data-state=parted]'), /payments taken 1\s+≠\s+times charged 2/);
+    assert.match(await page.textContent('.challenge__earlier'), /is lost.*times out/, 'the win shows its causes');
     assert.match(await page.locator('.stage--harmed .named').textContent(), /Service/);
     assert.match(await page.innerText('.challenge__score'), /In 2 moves\. The best known is 2\./);
     await visit.skip(2_000);
@@ -139,7 +143,7 @@ export default {
     assert.match(await page.innerText('.challenge__score'), /The sender took 2\./);
     await press("Watch the sender's run");
     assert.match(await page.innerText('.challenge__moves'), /Pay 5\s+Drop a message: /);
-    await press('Back to mine', 'Dare somebody');
+    await press('Back to mine', 'Copy a link to dare a friend');
     assert.match(await page.evaluate(() => navigator.clipboard.readText()), /#\/challenges\/retry\/charged-twice\?dare=2\./);
     await visit.follow('#/challenges/end');
     await heading(page, 'You won 1 of 30 rounds');

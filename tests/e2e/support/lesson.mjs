@@ -142,7 +142,7 @@ export class Lesson {
     await (await this.unfold('picker')).locator('> a').click();
   }
 
-  /** Presses Take over, if a story hides the timeline and the dock. A phone has no such button, but the keys do the same. */
+  /** Presses Show controls, if a story hides the timeline and the dock. A phone has no such button, but the keys do the same. */
   async showControls() {
     await this.rendered();
     await this.page.waitForFunction(() => {

@@ -27,6 +27,7 @@ const NODE_GAP_MIN: f64 = 2.0;
 
 /// Applies the cheapest arrangement that allows a wall, and returns that wall. Moves nothing if there is none.
 pub(super) fn gather(partition: &Partition, staging: &Staging, layout: &mut Layout) -> Option<Wall> {
+    layout.sides = partition.sides.iter().map(|side| side.nodes.clone()).collect();
     let original: Vec<Area> = layout.node_boxes.iter().map(|node_box| node_box.area).collect();
     // Each arrangement as (cost, every node's area), the cheapest first.
     let mut candidates = vec![(0.0, original.clone())];

@@ -191,6 +191,8 @@ pub struct Layout {
     /// Caches the backdrop.
     drawn: RefCell<Option<Drawn>>,
     pub(super) partition: Option<Partition>,
+    /// The nodes on each side of the partition. It is set before its wall is sought.
+    pub(super) sides: Vec<Vec<NodeId>>,
     zones: Vec<Zone>,
     /// For each node without a zone: its place, and the most facts that it has had.
     places: Vec<(Point, u8)>,

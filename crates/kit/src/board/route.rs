@@ -112,6 +112,7 @@ impl Layout {
     /// the edges that face each other, and then with the bend nearer to one end.
     fn cheapest_path(&self, a: NodeId, b: NodeId) -> Way {
         let (one, other) = (self.node_box(a).area, self.node_box(b).area);
+        let walled = self.walled_areas(a, b);
         let (mut lowest_cost, mut best) = (f64::MAX, Way::line(one.at, other.at));
         for bend_at in BEND_POSITIONS {
             for from in anchors(one, other.at) {
@@ -120,7 +121,7 @@ impl Layout {
                     for bend in BENDS {
                         // A quadratic Bézier curve bends half as far as its control point, `via`, is moved.
                         let way = Way { via: line.beside(2.0 * bend * length).via, ..line };
-                        let cost = self.hiding_cost(way, one, other) + BEND_COST * bend.abs() * length;
+                        let cost = self.hiding_cost(way, one, other, &walled) + BEND_COST * bend.abs() * length;
                         if cost < lowest_cost {
                             (lowest_cost, best) = (cost, way);
                         }
@@ -134,6 +135,19 @@ impl Layout {
         best
     }
 
+    /// The areas that a path within one side of a partition should leave to the wall. That runs halfway between the path
+    /// and the middle of a node on another side, and must clear that node.
+    fn walled_areas(&self, a: NodeId, b: NodeId) -> Vec<Area> {
+        let mut areas = Vec::new();
+        if self.sides.iter().any(|side| side.contains(&a) && side.contains(&b)) {
+            for id in self.sides.iter().filter(|side| !side.contains(&a)).flatten() {
+                let area = self.node_box(*id).area;
+                areas.push(grown(area, area.size.y / 2.0 + GRAZE));
+            }
+        }
+        areas
+    }
+
     /// Whether a point of a path between two nodes is off the stage, or in a third plate.
     fn is_blocked(&self, point: Point, one: Area, other: Area) -> bool {
         let mut third_plates = self.visible_plates().filter(|(_, area)| *area != one && *area != other);
@@ -142,9 +156,9 @@ impl Layout {
         !is_on_stage || !is_at_end && third_plates.any(|(_, area)| self.is_inside(grown(area, GRAZE), point))
     }
 
-    /// The penalty of a path between two nodes for passing through others, near them or off the stage, and for being
-    /// too short.
-    fn hiding_cost(&self, way: Way, one: Area, other: Area) -> f64 {
+    /// The penalty of a path between two nodes for passing through others, near them, through `walled` areas or off the
+    /// stage, and for being too short.
+    fn hiding_cost(&self, way: Way, one: Area, other: Area, walled: &[Area]) -> f64 {
         let stage = Area {
             at: at(self.size.x / 2.0, self.size.y / 2.0),
             size: at(self.size.x - 2.0 * CLEARANCE, self.size.y - 2.0 * CLEARANCE),
@@ -160,6 +174,7 @@ impl Layout {
             if self.is_blocked(point, one, other) {
                 cost += BLOCKED_COST * step;
             } else if third_boxes.any(|it| contains_point(grown(it.area, CLEARANCE), point))
+                || walled.iter().any(|area| contains_point(*area, point))
                 || !contains_point(stage, point)
             {
                 cost += HIDDEN_COST * step;

@@ -55,10 +55,9 @@ pub(super) fn assert_flights_can_be_read(staging: &Staging, board: &Board, now: 
 pub(super) fn assert_flights_are_listed(run: &Session, staging: &Staging) {
     let (rows, scene) = (in_flight(run, Lang::En), &staging.scene);
     let id_of = |name: &str| scene.nodes.iter().find(|node| node.name == name).expect("a row names nodes").id;
-    // `names` lists nodes, ranges and counts, as in "S1 S3–S5 C1×2".
+    // `names` lists nodes, ranges and counts, as in "S1 S3–S5 C1 (2 messages)".
     let is_among = |names: &str, id: NodeId| {
-        let mut parts = names.split(' ').filter_map(|part| part.split('×').next());
-        parts.any(|part| match part.split_once('–') {
+        names.split(' ').any(|part| match part.split_once('–') {
             Some((first, last)) => (id_of(first)..=id_of(last)).contains(&id),
             None => part == scene.nodes[id.index()].name,
         })

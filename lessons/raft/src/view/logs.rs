@@ -27,10 +27,10 @@ pub fn logs() -> Logs<Raft> {
 }
 
 /// An entry's command in a few letters.
-pub fn value(entry: &Entry) -> String {
+pub fn value(entry: &Entry, lang: Lang) -> String {
     match entry.is_no_op() {
         true => NOBODY.to_owned(),
-        false => asked::short(entry.command),
+        false => asked::short(entry.command, lang),
     }
 }
 
@@ -42,7 +42,7 @@ fn rows(world: &World<Raft>, indexes: Range<Index>, lang: Lang) -> Vec<LogRow> {
         let (log, commit_index) = (&world.slot(id)?.disk.log, server(id).map_or(0, |it| it.commit_index));
         let cells = indexes.clone().filter_map(|index| {
             let entry = log.get(index)?;
-            Some(LogCell::new(index, term(entry.term), value(entry), index <= commit_index))
+            Some(LogCell::new(index, term(entry.term), value(entry, lang), index <= commit_index))
         });
         let mut row = LogRow::new(id, log.last_index(), cells.collect());
         row.snapshot = log.snapshot().map(|snapshot| {

@@ -8,12 +8,13 @@
 
 use super::{server_rows, strip};
 use crate::outlook::Reach;
-use crate::protocol::{Change, Message, Raft, Role, Server, Term, Timer};
+use crate::protocol::{Change, Command, Message, Raft, Role, Server, Term, Timer};
 use crate::setup::LEADER_ROLE;
 use crate::story::{leaders, leads, several_lead};
 use crate::words::{term_chip, term_tint};
 use crate::{RaftLesson, asked};
 use engine::i18n::{Lang, say};
+use engine::protocols::client::Waiting;
 use engine::sim::{NodeId, Slot, World};
 use kit::scene::{Dot, Fact, Form, Piece, SceneSet, Spot, TimerArc, Tint, Zone};
 use kit::session::{NodeFacts, Picture};
@@ -33,7 +34,7 @@ pub fn zones(servers: u16, clients: u16) -> Vec<Zone> {
         ];
     }
     let laptop = Spot::on_stage().box_width_px(200.0).box_rows(3);
-    let phone = Spot::on_stage().box_width_px(122.0).box_rows(2);
+    let phone = Spot::on_stage().box_width_px(132.0).box_rows(2);
     // S2 and S5 stand lower if further clients take the top corners.
     let side_y = if clients > 1 { 0.41 } else { 0.33 };
     let mut zones = match servers {
@@ -72,7 +73,10 @@ pub fn facts(world: &World<Raft>, id: NodeId, lang: Lang, node: &mut NodeFacts) 
     if let Some(client) = client {
         // A change of members is a write too, whose value means nothing to the reader.
         let (label, piece) = match (client.waiting, client.seen.filter(|_| !world.protocol().membership)) {
-            (Some(it), _) => (lang.pick("asks", "请求"), Piece::Chip(asked::short(it.command), Tint::NEUTRAL)),
+            (Some(Waiting { command: Command::Get { key }, .. }), _) => {
+                (lang.pick("reads", "读取"), Piece::Chip(key.to_string(), Tint::NEUTRAL))
+            }
+            (Some(it), _) => (lang.pick("asks", "请求"), Piece::Chip(asked::short(it.command, lang), Tint::NEUTRAL)),
             (None, Some(value)) => (lang.pick("value", "值"), Piece::Words(value.to_string())),
             (None, None) => (lang.pick("asks", "请求"), Piece::Words(NOBODY.to_owned())),
         };
@@ -114,7 +118,7 @@ fn server_facts(world: &World<Raft>, (id, slot): (NodeId, &Slot<Raft>), lang: La
         }
         roles.push(lang.pick("not a member", "非成员"));
     }
-    let (cells, hidden_cells) = strip(&slot.disk, server.map_or(0, |server| server.commit_index));
+    let (cells, hidden_cells) = strip(&slot.disk, server.map_or(0, |server| server.commit_index), lang);
     // The log comes first, unless it is empty.
     let (position, log) = match cells.is_empty() {
         true => (facts.len(), Piece::Words(say!(lang, "empty", "空"))),
@@ -162,7 +166,7 @@ fn insert_reach(facts: &mut Vec<Fact>, world: &World<Raft>, leader: NodeId, lang
     if is_short_of_rows && facts[0].id == "log" {
         facts.swap(0, 1);
     }
-    facts.insert(position, Fact::new("reach", lang.pick("reaches", "可联系"), vec![count]));
+    facts.insert(position, Fact::new("reach", lang.pick("can reach", "可联系"), vec![count]));
 }
 
 /// What a leader keeps track of: copies of its last entry, replies to its last round, and reads.

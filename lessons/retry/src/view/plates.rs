@@ -16,7 +16,7 @@ use crate::story::goodput_percent;
 use engine::i18n::{Lang, say};
 use engine::sim::{InFlight, NodeId, Power, Slot, World};
 use kit::scene::{Capsule, Dot, Fact, Form, NodeKind, Pictogram, Piece, QueuedCall, Spot, TimerArc, Zone};
-use kit::{NOBODY, timer_arc};
+use kit::timer_arc;
 
 /// How many idempotency keys the service's plate shows.
 const KEYS_SHOWN_MAX: usize = 3;
@@ -165,7 +165,7 @@ fn ledger_facts(world: &World<Retry>, slot: &Slot<Retry>, lang: Lang) -> Vec<Fac
     } else if paid > 1 && paid as u64 == slot.disk.charges {
         charges.push(Piece::Words(say!(lang, "for {paid} payments", "对应 {paid} 笔付款")));
     }
-    let mut keys = Fact::new("keys", lang.pick("keys", "键"), keys);
+    let mut keys = Fact::new("keys", lang.pick("keys it has seen", "见过的键"), keys);
     keys.durable = !world.protocol().variants.has(Variant::KeyInMemory);
     let keys = (keys.durable || service.is_some()).then_some(keys);
     keys.into_iter().chain([Fact::new("charges", lang.pick("charged", "已扣款"), charges).on_disk()]).collect()
@@ -249,24 +249,19 @@ pub fn goodput(world: &World<Retry>) -> u32 {
     measured::each(world).map(|stats| stats.goodput_in(second)).sum()
 }
 
-fn breaker_fact(client: &Client, lang: Lang) -> Fact {
+/// `None` while the breaker simply allows calls, so that its name first appears with its effect.
+fn breaker_fact(client: &Client, lang: Lang) -> Option<Fact> {
     // A breaker clears its window when it changes state. So a closed one with an empty window, after earlier successes,
     // has just passed its test calls.
     let has_no_calls = |breaker: &Breaker| matches!(breaker.failure_rate(), (0, _percent));
     let has_passed_tests = client.stats.answered > 0 && client.breaker.as_ref().is_some_and(has_no_calls);
-    Fact::new(
-        "breaker",
-        lang.pick("circuit breaker", "断路器"),
-        vec![match client.breaker.as_ref().map(Breaker::state) {
-            Some(BreakerState::Open(_)) => Piece::Bad(say!(lang, "open: no calls", "断开：不再调用")),
-            Some(BreakerState::HalfOpen(_)) => Piece::Words(say!(lang, "half-open: a test", "半开：正在试探")),
-            Some(BreakerState::Closed) if has_passed_tests => {
-                Piece::Good(say!(lang, "tests pass: closed", "试探成功，已闭合"))
-            }
-            Some(BreakerState::Closed) => Piece::Good(say!(lang, "allows calls", "允许调用")),
-            None => Piece::Words(NOBODY.to_owned()),
-        }],
-    )
+    let state = match client.breaker.as_ref()?.state() {
+        BreakerState::Open(_) => Piece::Bad(say!(lang, "open: no calls", "断开：不再调用")),
+        BreakerState::HalfOpen(_) => Piece::Words(say!(lang, "half-open: a test", "半开：正在试探")),
+        BreakerState::Closed if has_passed_tests => Piece::Good(say!(lang, "tests pass: closed", "试探成功，已闭合")),
+        BreakerState::Closed => return None,
+    };
+    Some(Fact::new("breaker", lang.pick("circuit breaker", "断路器"), vec![state]))
 }
 
 /// A client's payment that the backup has yet to pass on.
@@ -285,7 +280,8 @@ fn request_facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), clien
     let wants = lang.pick("wants to", "要办的事");
     let Some(op) = client.ops.first() else {
         let idle = || Fact::words("wish", lang.pick("waiting for", "待办请求"), lang.pick("nothing", "无"));
-        let mut facts = vec![handed_over(world, id, lang).unwrap_or_else(idle), breaker];
+        let mut facts = vec![handed_over(world, id, lang).unwrap_or_else(idle)];
+        facts.extend(breaker);
         if is_open(client) {
             let why = lang.pick("too many failures", "失败太多");
             facts.push(Fact::words("why", lang.pick("because of", "原因"), why));
@@ -312,12 +308,12 @@ fn request_facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), clien
         Stage::AtBackup(_) => lang.pick("waits for the backup", "等待备用节点"),
     };
     let timer = timer(slot, op).map(Piece::Timer);
-    vec![
+    let facts = [
         Fact::new("wish", wants, value),
         Fact::new("timer", waits, timer.into_iter().collect()),
         Fact::new("attempt", lang.pick("attempt", "尝试"), attempts),
-        breaker,
-    ]
+    ];
+    facts.into_iter().chain(breaker).collect()
 }
 
 /// The timer that a request waits for.

@@ -116,7 +116,7 @@ fn end_of_log(disk: &Disk, group: Group, lang: Lang) -> Piece {
     let before = last.saturating_sub(ENTRIES_MAX);
     let cell = |index| {
         let entry = log.get(index)?.command;
-        let mut label = entry.map_or_else(|| say!(lang, "no-op", "空操作"), |entry| entry_label(entry, lang));
+        let mut label = entry.map_or_else(|| say!(lang, "blank", "空条目"), |entry| entry_label(entry, lang));
         let is_change = entry.is_some_and(|it| !matches!(it.op, Op::Request { action: Action::Read, .. }));
         let is_idle = is_change && disk.was_idle(index);
         if is_idle {

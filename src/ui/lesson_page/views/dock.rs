@@ -15,8 +15,8 @@ use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
 
 static AGAIN: Text = Text::new("Show again", "重放");
-static TAKE_OVER: Text = Text::new("Take over", "自己动手");
-static TRAY: Text = Text::new("Break or send", "故障与请求");
+static SHOW_CONTROLS: Text = Text::new("Show controls", "显示控件");
+static TRAY: Text = Text::new("Faults and requests", "故障与请求");
 
 pub fn dock(view: &View) -> Html {
     let player = view.player;
@@ -50,14 +50,14 @@ pub fn tray_button(view: &View) -> Html {
     }
 }
 
-/// *Show again*, and *Take over* while the story hides the other controls.
+/// *Show again*, and *Show controls* while the story hides the other controls.
 pub fn story_buttons(view: &View) -> Html {
     html! {
         <>
             { again_button(view).unwrap_or_default() }
             if view.player.page() == PageKind::Lesson && cards::hides_controls(view.player) {
                 <button type="button" class="btn" data-role="take-over" onclick={view.send(Command::ShowControls)}>
-                    { icon(Sign::Fault) }<span>{ TAKE_OVER.get(view.lang) }</span>
+                    { icon(Sign::Fault) }<span>{ SHOW_CONTROLS.get(view.lang) }</span>
                 </button>
             }
         </>

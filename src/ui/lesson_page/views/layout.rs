@@ -1,5 +1,6 @@
 //! Assembles the lesson page: top bar, text column, stage, timeline (`strip`), buttons (`dock`) and overlays.
 
+use super::signs::Signs;
 use super::{View, column, dock, late_views, stage, strip, warnings};
 use crate::session::LinkError;
 use crate::strings::Strings;
@@ -71,6 +72,7 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
                 { stage::with_tools(view, stage) }
                 if view.queries.chart.is_some() || !cards::is_opening(player) { { strip::strip(view) } }
             }
+            if cards::is_opening(player) { <Signs staging={view.staging.clone()} lang={view.lang} /> }
             if !is_practice { <Deferred>{ dock::dock(view) }</Deferred> }
             { late_views().map(|views| (views.overlays)(view, page)).unwrap_or_default() }
             if !page.queue.is_empty() {

@@ -11,6 +11,7 @@ pub mod layout;
 pub mod play_panel;
 mod playground_panel;
 pub mod presenter;
+mod signs;
 pub mod slides;
 pub mod stage;
 pub mod strip;

@@ -164,7 +164,7 @@ fn small_logs(view: &View) -> Option<Html> {
         <>
             <Sheet css={logs::STYLE} />
             <button type="button" class="btn logs-switch" data-role="show-logs" aria-pressed={is_open.to_string()} {onclick}>
-                { PlayStrings::of(view.lang).logs }
+                { PlayStrings::of(view.lang).compare_logs }
             </button>
             if is_open && !view.player.has_large_logs() {
                 { log_table(view, viewing_distance) }

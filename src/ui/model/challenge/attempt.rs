@@ -242,12 +242,17 @@ impl Attempt {
         before.map_or_else(Vec::new, |before| events::since(self.run(), before.step, &self.round().picture))
     }
 
+    /// Whether the last press was a move, and not one that lets time pass.
+    pub fn has_just_moved(&self) -> bool {
+        self.marks.iter().nth_back(1).is_none_or(|before| before.move_count < self.moves.len())
+    }
+
     /// At most `count` sentences on what the last press has brought. A crowd's events are too many to tell.
     pub fn news(&self, count: usize, lang: Lang) -> Vec<String> {
         let (picture, mut events) = (&self.round().picture, self.latest_events());
         // A span of time has too many messages to name one.
         events.retain(|event| self.round().pace.step.is_none() || event.kind >= Kind::MinorNote);
-        let is_move = self.marks.iter().nth_back(1).is_none_or(|before| before.move_count < self.moves.len());
+        let is_move = self.has_just_moved();
         if let Some(harm) = self.violation(lang).filter(|_| is_move && self.is_solved()) {
             return vec![harm];
         }

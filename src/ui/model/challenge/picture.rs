@@ -174,6 +174,8 @@ impl Picture {
                 plate.facts.clear();
                 node.glance.role.clear();
                 node.signs.clear();
+                // A crown fills the header, and a plate that is all header would look crashed.
+                node.glance.crowned = false;
                 continue;
             };
             let find = |id: &str| plate.facts.iter().find(|fact| fact.id == id);

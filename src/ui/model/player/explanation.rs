@@ -15,7 +15,7 @@ use crate::ui::model::command::ArmedFault;
 use crate::ui::model::modes::Authorship;
 use kit::board::{Flag, FlagKind, Marks, Remedy};
 use kit::session::playground::{
-    OutcomesAhead, Player as Playground, PlaygroundView, PromiseView as GuaranteeView, promise as guarantee_of,
+    Player as Playground, PlaygroundView, PromiseView as GuaranteeView, promise as guarantee_of,
 };
 use kit::session::{Account, Chapter, Narration as ConsequenceSearch, Report};
 use std::rc::Rc;
@@ -212,7 +212,6 @@ pub fn side_label(view: &PlaygroundView, side: usize, strings: &PlayStrings) -> 
     match view.compared_at {
         Some(at) => fill(strings.side_at, &[name, &at.to_string()]),
         None if view.is_settled || view.horizon.is_none() => name.clone(),
-        None if matches!(view.ahead, Some(OutcomesAhead::KeepChanging(_))) => fill(strings.side_varies, &[name]),
         None => fill(strings.side_so_far, &[name]),
     }
 }

@@ -38,7 +38,7 @@ impl Controller {
     pub fn ending(&self, ctx: &Context<Self>) -> (Html, Html) {
         let (lang, system) = (ctx.props().prefs.lang(), self.attempt.system);
         let (challenge, is_beyond_repair) = (system.challenge, system.challenge.is_beyond_repair(&progress()));
-        let skip = || self.onward("btn", lang.pick("Skip", "跳过"), lang);
+        let skip = || self.onward("btn", lang.pick("Next challenge", "下一个挑战"), lang);
         let next = || self.onward(PRIMARY, lang.pick("Next challenge", "下一个挑战"), lang);
         let buttons = match challenge.patches {
             _ if system.id().is_none() => {
@@ -168,7 +168,7 @@ impl Controller {
                 }
                 <li><a href={lesson.hash()}>{ say!(lang, "The lesson: {title}", "这一课：{title}") }</a></li>
                 if let Some(link) = link {
-                    <li><CopyButton label={lang.pick("Dare somebody", "向别人发起挑战")} text={site_url::site() + &Links { run: None, dare: Some(&*link) }.hash(challenge)} {lang} /></li>
+                    <li><CopyButton label={lang.pick("Copy a link to dare a friend", "复制链接，向朋友发起挑战")} text={site_url::site() + &Links { run: None, dare: Some(&*link) }.hash(challenge)} {lang} /></li>
                 }
                 { self.incident(lang).filter(|_| self.replay().is_none()) }
             </ul>

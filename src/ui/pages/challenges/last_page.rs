@@ -36,7 +36,7 @@ pub fn page(lang: Lang) -> Html {
             <ol class="challenges__groups challenges__flaws">{ for list::all().map(row) }</ol>
             <div class="challenges__onward">
                 <a class="btn btn--large" href={LessonRoute::start(workshop::ID).hash()}>{ lang.pick("Write one in Python", "用 Python 写一个") }</a>
-                <CopyButton label={lang.pick("Dare somebody", "向别人发起挑战")} text={site_url::site() + CHALLENGES} is_primary=true {lang} />
+                <CopyButton label={lang.pick("Copy a link to dare a friend", "复制链接，向朋友发起挑战")} text={site_url::site() + CHALLENGES} is_primary=true {lang} />
             </div>
         </Shell>
     }

@@ -49,7 +49,7 @@ impl Controller {
             </>
         };
         let back = action("back", "btn", lang.pick("Back", "返回"), Msg::Back, ctx);
-        (text, button_row(back, self.onward("btn", lang.pick("Skip", "跳过"), lang)))
+        (text, button_row(back, self.onward("btn", lang.pick("Next challenge", "下一个挑战"), lang)))
     }
 
     /// What the learner has found out about a patch.
@@ -149,7 +149,7 @@ impl Controller {
                 button_row(attack("btn", lang.pick("Try to break it", "试着弄坏它"), patched), next)
             }
             (_, None) if patched.challenge.fix().is_none() => button_row(others("btn"), next),
-            _ => button_row(self.onward("btn", lang.pick("Skip", "跳过"), lang), others(PRIMARY)),
+            _ => button_row(self.onward("btn", lang.pick("Next challenge", "下一个挑战"), lang), others(PRIMARY)),
         }
     }
 }

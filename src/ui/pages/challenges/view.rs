@@ -184,7 +184,17 @@ impl Controller {
         let clock =
             self.attempt.round().pace.step.map(|_| say!(lang, "Time passed: {elapsed_s} s.", "已过去 {elapsed_s} s。"));
         let news = Vec::from_iter(clock.into_iter().chain(self.attempt.news(NEWS_MAX, lang))).join(lang.pick(" ", ""));
-        if news.is_empty() && !self.attempt.is_solved() { standstill() } else { news }
+        if !news.is_empty() || self.attempt.is_solved() {
+            news
+        } else if self.attempt.has_just_moved() {
+            say!(
+                lang,
+                "Your move is made. Press “Go on” to see what follows.",
+                "操作已完成。按“继续”，看看接下来会怎样。"
+            )
+        } else {
+            standstill()
+        }
     }
 
     fn earlier_news(&self, lang: Lang) -> Option<Html> {

@@ -58,7 +58,9 @@ pub fn in_flight(run: &Session, lang: Lang) -> Vec<FlightRow> {
         }
         for routes in routes(&group, is_condensed).chunks(ROUTES_MAX) {
             let on_routes = group.iter().filter(|flight| routes.iter().any(|route| route.from.contains(&flight.from)));
-            let words = routes.iter().map(|route| format!("{} → {}", names(run, &route.from), names(run, &route.to)));
+            let words = routes
+                .iter()
+                .map(|route| format!("{} → {}", names(run, &route.from, lang), names(run, &route.to, lang)));
             let routes = Vec::from_iter(words).join("; ");
             rows.push(FlightRow { routes, messages: on_routes.map(|flight| flight.id).collect(), ..row.clone() });
         }
@@ -119,14 +121,14 @@ fn routes(flights: &[&Flight], is_condensed: bool) -> Vec<Route> {
     routes
 }
 
-/// "S1 S2×2" if S2 comes twice, and "C1–C40 C42" for many.
-fn names(run: &Session, nodes: &[NodeId]) -> String {
+/// "S1 S2 (2 messages)" if S2 comes twice, and "C1–C40 C42" for many.
+fn names(run: &Session, nodes: &[NodeId], lang: Lang) -> String {
     let name = |id: NodeId| run.state.world.name(id);
     let has_ranges = nodes.len() > NAMES_MAX && nodes.windows(2).all(|pair| pair[0] != pair[1]);
     // A range needs consecutive ids and the same initial, so that it never runs from "S5" on to "C1".
     let is_next = |a: NodeId, b: NodeId| a.0 + 1 == b.0 && name(a).get(..1) == name(b).get(..1);
     let parts = nodes.chunk_by(|a, b| a == b || has_ranges && is_next(*a, *b)).map(|part| match *part {
-        [first, .., last] if first == last => format!("{}×{}", name(first), part.len()),
+        [first, .., last] if first == last => say!(lang, "{} ({} messages)", "{}（{} 条）", name(first), part.len()),
         [first, .., last] => format!("{}–{}", name(first), name(last)),
         _ => name(part[0]),
     });

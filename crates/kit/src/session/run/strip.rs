@@ -129,7 +129,7 @@ impl Session {
     fn lane_name(&self, id: NodeId, lang: Lang) -> String {
         let world = &self.state.world;
         let kind = world.kind(id, lang);
-        let is_alone = world.ids().all(|other| other == id || world.kind(other, lang) != kind);
+        let is_alone = world.ids().all(|other| other == id || world.kind(other, lang).noun != kind.noun);
         // The strip has room for seven letters, or three Chinese ones.
         let room = if lang == Lang::Zh { 3 } else { 7 };
         if is_alone && kind.noun.chars().count() <= room { kind.noun.to_owned() } else { world.name(id) }

@@ -194,7 +194,7 @@ impl Session {
     }
 
     /// The sides of the partition, if the servers are split and a dividing line should be drawn. A client that reaches
-    /// all sides must still be drawn on one, so it gets a label that says so.
+    /// all sides must still be drawn on one, so it gets the label "not cut off".
     pub(super) fn partition(&self, scene: &mut Scene, servers: &[NodeId], lang: Lang) -> Option<Partition> {
         let sides = sides(scene, servers, &|from, to| self.state.world.network().cut(from, to).is_some())?;
         // A site that has failed as a whole is drawn dark, and needs no dividing line.
@@ -226,11 +226,7 @@ impl Session {
                 && sides.iter().all(|side| !side.contains(&id))
                 && own.all(|it| !it.cut_ab && !it.cut_ba)
         };
-        let label = if sides.len() > 2 {
-            lang.pick("all sides", "各侧都通")
-        } else {
-            lang.pick("both sides", "两侧都通")
-        };
+        let label = lang.pick("not cut off", "未被隔离");
         for node in scene
             .nodes
             .iter_mut()
