@@ -45,11 +45,11 @@ impl Budget {
     /// wording does not fail a build.
     const fn bytes_max(self) -> u64 {
         match self {
-            Self::First => 367 * 1024,
-            Self::Link => 635 * 1024,
-            Self::Frame => 817 * 1024,
-            Self::Task => 835 * 1024,
-            Self::Whole => 1209 * 1024,
+            Self::First => 371 * 1024,
+            Self::Link => 639 * 1024,
+            Self::Frame => 821 * 1024,
+            Self::Task => 839 * 1024,
+            Self::Whole => 1213 * 1024,
             Self::Further => 112 * 1024,
             Self::Lab => 265 * 1024,
             Self::Challenge => 577 * 1024,

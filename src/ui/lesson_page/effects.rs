@@ -97,7 +97,8 @@ impl BrowserEffects {
     fn plan_focus(&mut self, focus: Focus) {
         const FAULT_HAS_FOCUS: &str =
             ".message :focus-visible, .remedy:focus-visible, .repairs :focus-visible, [data-role=repair]:focus-visible";
-        const SUGGESTION: &str = ".playground .btn--primary[data-role=suggestion], .playground [data-role=side]";
+        const SUGGESTION: &str = ".playground .btn--primary[data-role=suggestion], \
+            .playground:not(:has(.btn--primary[data-role=suggestion])) [data-role=side]";
         match focus {
             Focus::ContinueButton => self.scroll_to = Some(".story__onward"),
             Focus::ContinueOrRunButton => self.scroll_to = Some(".story__onward, .transport__play"),
@@ -109,11 +110,12 @@ impl BrowserEffects {
             Focus::Measurements => self.scroll_to = Some("#tab-measure"),
             Focus::ButtonAfterAnswer => self.focus = Some(".predict__go, :root:not(:has(.predict__go)) .story__onward"),
             Focus::Inspector => self.focus = Some(".inside"),
-            Focus::InspectorButton => self.focus = Some("[data-role=inside]"),
+            // An opening hides the dock again.
+            Focus::InspectorButton => self.focus = Some(".lesson--opening .story__onward, [data-role=inside]"),
+            Focus::TrayButton => self.focus = Some(".lesson--opening .story__onward, [data-role=act]"),
             Focus::Column => self.focus = Some(".story__onward, #panel-play, .task--asked"),
             Focus::PlayTab => self.focus = Some("#panel-play"),
             Focus::Task => self.focus = Some(".task--asked"),
-            Focus::TrayButton => self.focus = Some("[data-role=act]"),
             Focus::TrayNetworkRow => {
                 self.focus = Some("[data-of=network] > button, .tray:not(:has([data-of=network]))")
             }

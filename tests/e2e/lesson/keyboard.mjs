@@ -110,7 +110,8 @@ async function dialogsKeepFocus(lesson) {
 }
 
 async function panelsLeavePage(lesson) {
-  await lesson.page.locator(ACT).press('Enter');
+  // An opening has no button for the tray.
+  await lesson.page.keyboard.press('t');
   for (const name of ['Every link…', 'Schedule…', 'Partition…']) {
     await lesson.button(name).press('Enter');
     const panel = lesson.page.locator('dialog[open]');
@@ -121,6 +122,8 @@ async function panelsLeavePage(lesson) {
     await panel.waitFor({ state: 'detached' });
     assert.equal((await lesson.focused()).name, name);
   }
+  await lesson.page.keyboard.press('Escape');
+  await lesson.page.locator('.lesson--opening .story__onward:focus').waitFor();
 }
 
 /** Raft's *Experiments* leads to its questions, and folds its variants. */

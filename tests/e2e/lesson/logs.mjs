@@ -30,7 +30,9 @@ async function isOnePressAway(lesson, address) {
   const { page } = lesson;
   await lesson.lookInside(false);
   await lesson.follow(`#/lesson/${address}`);
-  await lesson.showControls();
+  // An opening gets its strip with the inspector.
+  await lesson.rendered();
+  await page.keyboard.press('i');
   await page.locator('[data-role=show-logs]').click();
   assert.ok((await rows(lesson)).length > 1 && (await lesson.inView(LOGS)), address);
   await lesson.lookInside();

@@ -223,7 +223,7 @@ export default {
     await page.locator(NEXT).waitFor();
     await watch(lesson, NEXT);
     await page.locator(SHOWN_SIDE, { hasText: /so far\s*S4 takes over/ }).waitFor();
-    assert.match(await page.innerText(OTHER_SIDE), /so far Watch\s+nobody takes over/i);
+    assert.match(await page.innerText(OTHER_SIDE), /so far\s+Watch\s+nobody takes over/i);
     assert.equal(await page.locator('.outcome[data-good]').count(), 0);
   },
 

@@ -140,7 +140,9 @@ export default {
   async 'repairs stand in a row below the drawing, which keeps its size'(visits) {
     const lesson = await visits.visit({ ...SMALL, path: '#/lesson/raft?play=1' });
     const { page } = lesson;
-    await page.locator('.stage-foot').waitFor();
+    // An act of one's own ends the guidance, and with it the larger drawing. This one needs no repair.
+    await lesson.request();
+    await page.locator('.playground:not(.playground--guided)').waitFor();
     await lesson.drawn();
     const drawing = await page.locator('.stage').boundingBox();
     for (const node of ['node-0', 'node-1', 'node-2', 'node-3']) await lesson.menu(node, 'Crash');

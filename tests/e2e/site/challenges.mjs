@@ -191,8 +191,9 @@ export default {
     assert.match(await page.locator('[data-role=patch]', { hasText: 'Store each' }).innerText(), /holds/);
     await visit.follow('#/challenges/next');
     await heading(page, 'Failed, but charged');
-    const [goal, tools] = await Promise.all(['[data-role=goal]', '.challenge__tools'].map((it) => page.locator(it).boundingBox()));
-    assert.ok(tools.y - (goal.y + goal.height) < 60, 'the goal stands just above the buttons');
+    const [premise, goal, news, tools] = await Promise.all(['.challenge__text > p', '[data-role=goal]', '.challenge__news', '.challenge__tools'].map((it) => page.locator(it).boundingBox()));
+    assert.ok(goal.y > premise.y && goal.y < news.y, 'the goal follows the text');
+    assert.ok(Math.abs(tools.y - (news.y + news.height)) < 60, 'the news stands just above the buttons');
   },
 
   async 'a run that reaches its limit says so, also after a reload, and Undo frees it'(visits) {

@@ -115,7 +115,7 @@ export default {
     };
     const lesson = await visits.visit({ path: 'raft/', expect, before, serviceWorker: true });
     const { page, context } = lesson;
-    for (const part of ['[data-role=run]', '[data-role=inside]', '[data-role=act]']) await page.locator(part).hover();
+    for (const part of ['[data-role=run]', '.transport__play', '.story__onward']) await page.locator(part).hover();
     await lesson.skip(1_000);
     await page.waitForLoadState('networkidle');
     const code = asked.filter((path) => /\.(js|wasm)$/.test(path)).map((path) => path.replace(/-\w{8}/, ''));

@@ -251,7 +251,7 @@ export default {
       const original = await readFile(path);
       await appendFile(path, path.endsWith('.js') ? '\n' : Buffer.from([0, 1, 0]));
       await page.goto(`${visits.address}#/lesson/raft`);
-      if (name.test('panels-')) await page.locator(`${APP} [data-role=inside]`).click();
+      if (name.test('panels-')) await page.locator(`${APP} .story__onward`).press('i');
       await page.getByText('could not be loaded').first().waitFor();
       await page.goto('about:blank');
       await writeFile(path, original);

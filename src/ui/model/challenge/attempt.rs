@@ -263,8 +263,9 @@ impl Attempt {
         events::headline(self.run(), &events, if picture.crowd.is_some() { 0 } else { count }, lang)
     }
 
-    /// A line on each of the presses before the last that brought any news, the last `count` of them in order.
-    pub fn earlier_news(&self, count: usize, lang: Lang) -> Vec<String> {
+    /// A line on each of the presses before the last that brought any news, the last `count` of them in order. A
+    /// line has at most `sentence_count` sentences.
+    pub fn earlier_news(&self, count: usize, sentence_count: usize, lang: Lang) -> Vec<String> {
         let Round { picture, pace, .. } = self.round();
         // A span of time or a crowd has too many events for one to stand for the press.
         if picture.crowd.is_some() || pace.step.is_some() {
@@ -275,7 +276,8 @@ impl Attempt {
         let line = |[before, after]: &[Mark; 2]| {
             let of_press =
                 Vec::from_iter(events.iter().copied().filter(|it| (before.step..after.step).contains(&it.step)));
-            events::headline(self.run(), &of_press, 1, lang).pop()
+            let sentences = events::headline(self.run(), &of_press, sentence_count, lang);
+            (!sentences.is_empty()).then(|| sentences.join(lang.pick(" ", "")))
         };
         let mut lines = Vec::from_iter(presses.filter_map(line).take(count));
         lines.reverse();

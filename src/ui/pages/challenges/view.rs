@@ -198,7 +198,8 @@ impl Controller {
     }
 
     fn earlier_news(&self, lang: Lang) -> Option<Html> {
-        let lines = matches!(self.view, View::Attempt).then(|| self.attempt.earlier_news(EARLIER_NEWS_MAX, lang))?;
+        let lines =
+            matches!(self.view, View::Attempt).then(|| self.attempt.earlier_news(EARLIER_NEWS_MAX, NEWS_MAX, lang))?;
         let items = lines.iter().map(|line| html! { <li>{ self.names.apply(line) }</li> });
         (!lines.is_empty()).then(|| html! { <ol class="challenge__earlier">{ for items }</ol> })
     }
