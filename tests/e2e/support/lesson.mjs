@@ -381,7 +381,8 @@ export class Lesson {
   async tray(list) {
     await this.showControls();
     const [button, tray] = [this.page.locator(ACT), this.page.locator(TRAY)];
-    if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
+    if (await this.page.locator('.lesson--opening').count()) await this.page.keyboard.press('t');
+    else if ((await button.getAttribute('aria-expanded')) === 'false') await button.click();
     await tray.waitFor();
     await this.rendered();
     const tab = tray.locator(`[data-tab=${list}]`);
