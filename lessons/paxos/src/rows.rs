@@ -58,7 +58,7 @@ pub fn message(message: &Message, wanted: Wanted) -> MessageRow {
         }
         Accepted { instance, vote: Vote { ballot, decree } } => {
             kind: Data, exchange: Answers, letters: "2b", handler: "on_accepted",
-            label: ("accepted ballot {ballot}", "已接受编号 {ballot}"), chip: chip(*decree),
+            label: ("accepted {ballot}", "已接受 {ballot}"), chip: chip(*decree),
             description: (
                 "2b accepted {}, ballot {ballot}, instance {instance}",
                 "2b 已接受 {}，编号 {ballot}，实例 {instance}",
