@@ -108,7 +108,7 @@ impl Picture for RaftLesson {
 
 /// The last cells of a log, each in the colour of its term, and the number of cells hidden before them. A snapshot
 /// takes the first cell, so it is the first to be hidden. The plate shows the current term, so only an entry of an
-/// earlier term names its own: in full while it is the only entry, and as `t1` once the cells need the room.
+/// earlier term names its own.
 fn strip(disk: &Disk, commit_index: Index, lang: Lang) -> (Vec<Cell>, u32) {
     let snapshot = disk.log.snapshot().map(|snapshot| Cell {
         label: format!("≤{}", snapshot.last_index),
@@ -116,10 +116,9 @@ fn strip(disk: &Disk, commit_index: Index, lang: Lang) -> (Vec<Cell>, u32) {
         solid: true,
     });
     let cell = |(index, entry): (u64, &Entry)| Cell {
-        label: match (logs::value(entry, lang), entry.term) {
-            (value, term) if term == disk.current_term => value,
-            (value, term) if disk.log.last_index() == 1 => say!(lang, "{value} term {term}", "{value} 任期 {term}"),
-            (value, term) => format!("{value} t{term}"),
+        label: match entry.term == disk.current_term {
+            true => logs::value(entry, lang),
+            false => format!("{} t{}", logs::value(entry, lang), entry.term),
         },
         tint: term_tint(entry.term),
         solid: index <= commit_index,

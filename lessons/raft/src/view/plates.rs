@@ -34,7 +34,7 @@ pub fn zones(servers: u16, clients: u16) -> Vec<Zone> {
         ];
     }
     let laptop = Spot::on_stage().box_width_px(200.0).box_rows(3);
-    let phone = Spot::on_stage().box_width_px(132.0).box_rows(2);
+    let phone = Spot::on_stage().box_width_px(122.0).box_rows(2);
     // S2 and S5 stand lower if further clients take the top corners.
     let side_y = if clients > 1 { 0.41 } else { 0.33 };
     let mut zones = match servers {
