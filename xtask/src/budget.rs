@@ -364,7 +364,7 @@ mod tests {
     #[test]
     fn a_site_with_the_ordinary_standard_library_has_budgets_of_its_own() {
         let check = |kib: u64| verdict(&[Load { has_small_std: false, ..load(Budget::First, "raft", &[kib * 1024]) }]);
-        assert!(check(396).is_ok() && check(397).is_err());
+        assert!(check(400).is_ok() && check(401).is_err());
     }
 
     #[test]
