@@ -3,6 +3,7 @@
 mod figures;
 mod hints;
 mod lines;
+mod moments;
 mod patches;
 mod random;
 mod shortest;
@@ -16,6 +17,7 @@ use super::playback::Playback;
 use super::program::Program;
 use super::progress::Progress;
 use super::replay::Replay;
+use super::tools::Offer;
 use super::{Challenge, Patch, System, list};
 use crate::i18n::Lang;
 use crate::lessons::{Opening, find};
@@ -63,14 +65,16 @@ fn scripts(system: System) -> (&'static str, Option<&'static str>) {
     line.split_once(" ! ").map_or((line, None), |(best, near_miss)| (best, Some(near_miss)))
 }
 
-/// Makes the move with this act. For a message, a part of its label takes the place of its number.
-fn make(attempt: &mut Attempt, act: &str) -> Option<Playback> {
+/// The move with this act. For a message, a part of its label takes the place of its number.
+fn offered(attempt: &Attempt, act: &str) -> Option<Offer> {
     let (verb, rest) = act.split_once(' ')?;
     let is_for_message = ["drop", "hold", "release"].contains(&verb);
     let mut offers = attempt.buttons(Lang::En).into_iter().flat_map(|button| button.offers);
-    let offer =
-        offers.find(|it| it.act == act || is_for_message && it.act.starts_with(verb) && it.label.contains(rest))?;
-    Some(attempt.make(&offer))
+    offers.find(|it| it.act == act || is_for_message && it.act.starts_with(verb) && it.label.contains(rest))
+}
+
+fn make(attempt: &mut Attempt, act: &str) -> Option<Playback> {
+    offered(attempt, act).map(|offer| attempt.make(&offer))
 }
 
 /// Calls `seen` after each press, with its playback.

@@ -1,14 +1,16 @@
 //! Each patch is as good as its class says, and the later rounds take thought.
 
+use super::moments::{Moment, Press};
 use super::random::{check_ending, is_violated, show};
-use super::{begin, list, make, name, named, play, played, replay, rounds, scripts, solved};
+use super::{begin, list, name, named, play, played, replay, rounds, scripts, solved};
 use crate::i18n::Lang;
 use crate::lessons;
-use crate::ui::model::challenge::attempt::Attempt;
 use crate::ui::model::challenge::program::{Change, diff};
 use crate::ui::model::challenge::replay::Attack;
 use crate::ui::model::challenge::{Class, Held, Patch, System};
 use kit::session::playground::Player;
+use std::collections::BTreeSet;
+use std::rc::Rc;
 use xxhash_rust::xxh64::xxh64;
 
 /// How many variations of a round's best solution are searched.
@@ -85,34 +87,33 @@ fn a_patch_is_shown_as_its_changed_lines() {
 }
 
 /// Plays the presses of a solution with at least one of them left out, or with a wait or a random move before it.
-/// Returns the acts of its moves.
-fn play_variation(attempt: &mut Attempt, presses: &[String], seed: u64) -> Vec<String> {
-    let (mut acts, surely_varied) = (Vec::new(), seed as usize % presses.len());
-    let mut press = |attempt: &mut Attempt, press: &str| match press {
-        _ if attempt.is_solved() => {}
-        "go" => _ = attempt.go_on(),
-        "step" => _ = attempt.step(),
-        act => acts.extend(make(attempt, act).map(|_| act.to_owned())),
+/// Returns its end, and the acts of its moves.
+fn play_variation(start: &Rc<Moment>, presses: &[String], seed: u64) -> (Rc<Moment>, Vec<String>) {
+    let (mut moment, mut acts, surely_varied) = (start.clone(), Vec::new(), seed as usize % presses.len());
+    let mut press = |moment: &mut Rc<Moment>, name: &str| {
+        if !moment.attempt.is_solved()
+            && let Some(press) = Press::named(name, &moment.attempt)
+        {
+            acts.extend(matches!(press, Press::Make(_)).then(|| name.to_owned()));
+            *moment = moment.after(press).unwrap_or(moment.clone());
+        }
     };
     for (index, planned) in presses.iter().enumerate() {
         let draw = xxh64(&index.to_le_bytes(), seed) as usize;
-        let offers = Vec::from_iter(attempt.buttons(Lang::En).into_iter().flat_map(|button| button.offers));
+        let offers = Vec::from_iter(moment.attempt.buttons(Lang::En).into_iter().flat_map(|button| button.offers));
         match draw % if index == surely_varied { 5 } else { 3 * presses.len() } {
             0 => continue,
-            1 => press(attempt, "go"),
-            2 => press(attempt, "step"),
-            3 | 4 if !offers.is_empty() => press(attempt, &offers[draw / 100 % offers.len()].act),
+            1 => press(&mut moment, "go"),
+            2 => press(&mut moment, "step"),
+            3 | 4 if !offers.is_empty() => press(&mut moment, &offers[draw / 100 % offers.len()].act),
             _ => {}
         }
-        press(attempt, planned);
+        press(&mut moment, planned);
     }
-    // A press that finds no event changes nothing, so the next one would only search the same time again.
     for _ in 0..6 {
-        if attempt.is_solved() || attempt.go_on().is_none() {
-            break;
-        }
+        press(&mut moment, "go");
     }
-    acts
+    (moment, acts)
 }
 
 #[test]
@@ -120,19 +121,22 @@ fn a_search_with_a_rounds_tools_breaks_its_system_and_never_the_fix() {
     for system in rounds().filter(|it| it.challenge.offers_choice() || takes_thought(*it)) {
         let mut presses = Vec::new();
         play(&mut begin(system), scripts(system).0, &mut |_, press, _| presses.push(press.to_owned()));
-        let (start, fixed) = (begin(system), system.challenge.fix().map(|fix| begin(system.with(fix))));
-        let mut wins = 0;
+        let start = Moment::of(begin(system));
+        let fixed = system.challenge.fix().map(|fix| Moment::of(begin(system.with(fix))));
+        let (mut wins, mut checked) = (0, BTreeSet::new());
         for seed in 0..VARIATIONS {
-            let (mut attempt, place) = (start.clone(), format!("{}, seed {seed}", name(system)));
-            let acts = play_variation(&mut attempt, &presses, seed);
-            show(&attempt);
-            if attempt.is_solved() {
-                wins += 1;
-                check_ending(&attempt, &acts, &place);
+            let place = format!("{}, seed {seed}", name(system));
+            let (end, acts) = play_variation(&start, &presses, seed);
+            wins += u64::from(end.attempt.is_solved());
+            if checked.insert(Rc::as_ptr(&end)) {
+                show(&end.attempt);
+                if end.attempt.is_solved() {
+                    check_ending(&end.attempt, &acts, &place);
+                }
             }
-            if let Some(mut attempt) = fixed.clone() {
-                let acts = play_variation(&mut attempt, &presses, seed);
-                assert!(!attempt.is_solved() && !is_violated(attempt.run()), "{place}: {acts:?}");
+            if let Some(fixed) = &fixed {
+                let (end, acts) = play_variation(fixed, &presses, seed);
+                assert!(!end.attempt.is_solved() && !is_violated(end.attempt.run()), "{place}: {acts:?}");
             }
         }
         assert!(wins >= VARIATIONS / 10, "{}: {wins} wins", name(system));
@@ -158,16 +162,17 @@ fn is_won_in_order(system: System) -> bool {
 }
 
 /// Of 30 presses, half go to *Go on*, and the rest to *One step* or any tool that can be used.
-fn is_won_at_random(mut attempt: Attempt, seed: u64) -> bool {
-    (0..30_u64).any(|press| {
-        let draw = xxh64(&press.to_le_bytes(), seed) as usize;
-        let usable = Vec::from_iter(attempt.buttons(Lang::En).into_iter().filter(|it| !it.offers.is_empty()));
-        match usable.get(draw / 2 % (usable.len() + 1)) {
-            _ if draw.is_multiple_of(2) => _ = attempt.go_on(),
-            Some(tool) => _ = attempt.make(&tool.offers[draw / 1_000 % tool.offers.len()]),
-            None => _ = attempt.step(),
-        }
-        attempt.is_solved()
+fn is_won_at_random(mut moment: Rc<Moment>, seed: u64) -> bool {
+    (0..30_u64).any(|index| {
+        let draw = xxh64(&index.to_le_bytes(), seed) as usize;
+        let usable = Vec::from_iter(moment.attempt.buttons(Lang::En).into_iter().filter(|it| !it.offers.is_empty()));
+        let press = match usable.get(draw / 2 % (usable.len() + 1)) {
+            _ if draw.is_multiple_of(2) => Press::GoOn,
+            Some(tool) => Press::Make(tool.offers[draw / 1_000 % tool.offers.len()].clone()),
+            None => Press::Step,
+        };
+        moment = moment.after(press).unwrap_or(moment.clone());
+        moment.attempt.is_solved()
     })
 }
 
@@ -175,7 +180,7 @@ fn is_won_at_random(mut attempt: Attempt, seed: u64) -> bool {
 fn mindless_play_loses_the_later_rounds_and_the_last_challenge_and_wins_an_easy_one() {
     const TRIES: u64 = 200;
     let play = |system| {
-        let start = begin(system);
+        let start = Moment::of(begin(system));
         (is_won_in_order(system), (0..TRIES).filter(|seed| is_won_at_random(start.clone(), *seed)).count() as u64)
     };
     let is_too_easy = |(in_order, at_random): (bool, u64)| in_order || at_random * 10 >= TRIES;
