@@ -16,6 +16,10 @@ use crate::{bundle, hook, run};
 
 const RUNNER: &str = "wasm-bindgen-test-runner";
 const WEBKIT_TESTS: &str = "tests/e2e/webkit.mjs";
+/// Clippy's build for wasm is only used for the tests. Optimising it would take longer than they run, and the names of
+/// its functions are most of what the runner would have to process. A brief run has them in its stack traces.
+const CLIPPY_PROFILE: [&str; 2] =
+    ["--config=profile.dev.opt-level=0", "--config=profile.dev.package.netsplit.strip=true"];
 
 /// Runs the component tests in `tests/web`, with wasm-bindgen-test.
 pub fn components(tree: &Tree, &Scope { depth, .. }: &Scope) -> StageResult {
@@ -36,8 +40,7 @@ pub fn in_browser(tree: &Tree, has_clippy: bool) -> Command {
     cargo.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", RUNNER);
     prepare_runner(tree, &mut cargo);
     cargo.args(["test", "--package", "netsplit", "--target", TARGET, "--test", "web"]);
-    // Clippy's build is only used for these tests, and optimising it would take longer than they run.
-    cargo.args(if has_clippy { ["--config", "profile.dev.opt-level=0"] } else { hook::PAGE_PROFILE });
+    cargo.args(if has_clippy { &CLIPPY_PROFILE[..] } else { &hook::PAGE_PROFILE });
     cargo
 }
 
