@@ -124,7 +124,8 @@ fn old_timers_must_be_asked_for_before_any_act() {
 
 #[test]
 fn a_run_or_a_search_in_an_old_edition_says_so_on_standard_error() {
-    for command in [&["run", "raft"][..], &["fuzz", "raft", "--seeds", "0..1"], &["explore", "paxos"]] {
+    let explore = ["explore", "paxos", "--max-states", "100"];
+    for command in [&["run", "raft"][..], &["fuzz", "raft", "--seeds", "0..1"], &explore] {
         let warns = |edition| {
             let output = program().args(command).args(["--param", edition]).output().unwrap();
             String::from_utf8(output.stderr).unwrap().matches("edition 1 of the lesson").count()
