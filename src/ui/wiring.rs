@@ -26,7 +26,6 @@ use super::pages::{self, PAGES, Pages};
 use super::site::map::topics::{DrawTopics, TOPICS, TOPICS_SLOT};
 use super::site::shell;
 use super::stage::gestures;
-use super::stage::timeline;
 use crate::chunk::Missing;
 
 kit::chunk! {
@@ -196,7 +195,6 @@ fn fill_actions(parts: &'static Actions) -> &'static Actions {
     actions_chunk::ACTIONS_SLOT.fill(parts);
     story::CARDS_SLOT.fill(parts.cards);
     column::PROGRESS_SLOT.fill(parts.progress);
-    timeline::EXTRAS_SLOT.fill(parts.timeline);
     gestures::GESTURES_SLOT.fill(parts.gestures);
     parts
 }

@@ -20,7 +20,6 @@ use crate::ui::model::modes::Modes;
 use crate::ui::model::player::{LessonModel, RunPlayer};
 use crate::ui::model::route::LessonRoute;
 use crate::ui::stage::gestures::{GESTURES, Gestures};
-use crate::ui::stage::timeline::{self, Extras};
 use yew::prelude::*;
 
 /// The chunk's function table. [`ACTIONS`] names the item behind each field.
@@ -28,7 +27,6 @@ pub struct Actions {
     pub style: &'static str,
     pub cards: &'static Cards,
     pub progress: &'static Progress,
-    pub timeline: &'static Extras,
     pub gestures: &'static Gestures,
     pub views: &'static LateViews,
     pub run_page: fn(LessonRoute) -> Html,
@@ -51,7 +49,6 @@ pub static ACTIONS: Actions = Actions {
     style: CARD_STYLE,
     cards: &story::CARDS,
     progress: &column::PROGRESS,
-    timeline: &timeline::EXTRAS,
     gestures: &GESTURES,
     views: &LATE_VIEWS,
     run_page: |route| quiz_page(&route).unwrap_or_else(|| html! { <RunPage {route} /> }),

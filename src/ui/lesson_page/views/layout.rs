@@ -1,7 +1,7 @@
 //! Assembles the lesson page: top bar, text column, stage, timeline (`strip`), buttons (`dock`) and overlays.
 
 use super::signs::Signs;
-use super::{View, column, dock, late_views, stage, strip, warnings};
+use super::{View, column, dock, late_views, stage, warnings};
 use crate::session::LinkError;
 use crate::strings::Strings;
 use crate::strings::values::link_error;
@@ -70,7 +70,7 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
                 { view.late(|views| views.as_node) }
             } else if !is_practice {
                 { stage::with_tools(view, stage) }
-                if view.queries.chart.is_some() || !cards::is_opening(player) { { strip::strip(view) } }
+                if view.queries.chart.is_some() || !cards::is_opening(player) { { strip(view) } }
             }
             if cards::is_opening(player) { <Signs staging={view.staging.clone()} lang={view.lang} /> }
             if !is_practice { <Deferred>{ dock::dock(view) }</Deferred> }
@@ -79,6 +79,17 @@ fn lesson(view: &View, page: &LessonPage, course: Option<AttrValue>) -> Html {
                 { view.loading_over_page(&[Chunk::Actions], &view.on.message.reform(|()| Msg::DropQueue)) }
             }
         </Shell>
+    }
+}
+
+/// The strip below the stage. Until its chunk has come, only an opening's chart has a place there. Other pages call this
+/// too, so that their chunks get no copy of the timeline.
+pub fn strip(view: &View) -> Html {
+    match late_views() {
+        Some(views) => (views.strip)(view),
+        None => {
+            html! { <div class="lesson__strip"><div class="chart">{ view.loading(&[Chunk::Actions, Chunk::Panels]) }</div></div> }
+        }
     }
 }
 

@@ -14,7 +14,7 @@ pub mod presenter;
 mod signs;
 pub mod slides;
 pub mod stage;
-pub mod strip;
+mod strip;
 pub mod warnings;
 
 use super::LessonPage;
@@ -102,7 +102,7 @@ pub struct LateViews {
     stage_foot: Draw,
     as_node: Draw,
     large_figure: Draw,
-    above_timeline: Draw,
+    strip: Draw,
     story_buttons: Draw,
     clock_controls: Draw,
     undo_and_restart: Draw,
@@ -126,7 +126,7 @@ pub static LATE_VIEWS: LateViews = LateViews {
     stage_foot: stage::foot,
     as_node: |view| as_node::picture(view).unwrap_or_default(),
     large_figure: |view| strip::large_figure(view).unwrap_or_default(),
-    above_timeline: strip::above_timeline,
+    strip: strip::strip,
     story_buttons: dock::story_buttons,
     clock_controls: dock::clock_controls,
     undo_and_restart: |view| dock::undo_and_restart(view).unwrap_or_default(),

@@ -46,7 +46,8 @@ pub fn strip(view: &View) -> Html {
     let chart = chart.map(|chart| chart.reform(move |window| own_window.unwrap_or(window)));
     html! {
         <div class="lesson__strip">
-            { view.late(|views| views.above_timeline) }
+            { replay_without_outcomes(view).unwrap_or_default() }
+            { small_logs(view).unwrap_or_default() }
             <Deferred>
                 <Timeline status={snapshot.status.clone()} marks={snapshot.marks.clone()} branches={snapshot.branches.clone()}
                     lanes={&view.queries.lanes} revision={snapshot.revision} actors={view.lane_nodes.clone()}
@@ -80,10 +81,6 @@ fn timeline_window(view: &View) -> Option<(Micros, Micros)> {
     });
     let start = last_act.unwrap_or(first_mark.map_or(recent, |mark| mark.at.max(recent)));
     (view.player.clock().is_running() || !status.in_past).then_some((start, Micros(us_per_s)))
-}
-
-pub fn above_timeline(view: &View) -> Html {
-    html! { <>{ replay_without_outcomes(view) }{ small_logs(view).unwrap_or_default() }</> }
 }
 
 /// During *Replay without …*, compares the story's outcome with the replay's, which is hidden until the replay ends.

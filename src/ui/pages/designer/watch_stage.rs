@@ -14,7 +14,7 @@ use crate::ui::browser::animation::reduced_motion;
 use crate::ui::browser::chunks;
 use crate::ui::browser::focus::{bring as scroll_into_view, find};
 use crate::ui::lesson_page::driver::{Driver, Msg};
-use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage, strip};
+use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage};
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::Modes;
 use crate::ui::model::player::{PageKind, RunPlayer};
@@ -160,7 +160,7 @@ impl Component for WatchStage {
                 { buttons(view) }
                 if let Some(inspector) = inspector::inspector(view) { <div class="lesson__over">{ inspector }</div> }
                 { stage::with_tools(view, stage::stage(view)) }
-                if let Some(overview) = overview { <div class="lesson__strip">{ overview }</div> } else { { strip::strip(view) } }
+                if let Some(overview) = overview { <div class="lesson__strip">{ overview }</div> } else { { layout::strip(view) } }
                 { dock::dock(view) }{ layout::overlays(view) }
             </>
         }

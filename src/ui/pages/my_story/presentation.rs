@@ -15,7 +15,7 @@ use crate::ui::lesson_page::driver::{Driver, Msg};
 use crate::ui::lesson_page::remote::Remote;
 use crate::ui::lesson_page::views::presenter::{STYLE, icon_button};
 use crate::ui::lesson_page::views::slides::slide;
-use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage, strip, warnings};
+use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage, warnings};
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::Modes;
 use crate::ui::model::my_story::{Moment, Phase, Position, Story, leads_to};
@@ -98,7 +98,7 @@ impl Component for Presentation {
                 <h1 class="unseen">{ props.story.name() }</h1>
                 if let Some(inspector) = inspector::inspector(view) { <div class="lesson__over">{ inspector }</div> }
                 { stage::with_tools(view, html! { <><>{ for keyed_stage }</>{ strip::large_figure(view).unwrap_or_default() }</> }) }
-                { strip::strip(view) }{ dock::dock(view) }{ warnings::changed_protocol(view) }
+                { layout::strip(view) }{ dock::dock(view) }{ warnings::changed_protocol(view) }
                 <div class="hall__caption" aria-live="polite">{ self.caption(view, props) }</div>
                 <div class="hall__slides" aria-live="polite">{ self.slide(view, props) }</div>
                 { self.buttons(view, props) }{ layout::overlays(view) }

@@ -9,7 +9,7 @@ use crate::session::PropertyView;
 use crate::sim::{MessageId, Micros, RecordId};
 use crate::ui::browser::animation::reduced_motion;
 use crate::ui::lesson_page::driver::{Driver, Msg};
-use crate::ui::lesson_page::views::{dock, inspector, layout, play_panel, stage, strip};
+use crate::ui::lesson_page::views::{dock, inspector, layout, play_panel, stage};
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::Modes;
 use crate::ui::model::player::clock::Target;
@@ -131,7 +131,7 @@ impl Component for RunStage {
                 if let Some(account) = play_panel::consequences(view) {
                     <div class="play play--caption">{ account }{ play_panel::undo_and_repair(view) }</div>
                 }
-                { inspector::inspector(view).unwrap_or_else(|| html! { <Debugger strip={strip::strip(view)} /> }) }
+                { inspector::inspector(view).unwrap_or_else(|| html! { <Debugger strip={layout::strip(view)} /> }) }
                 <div class="workshop__dock">{ dock::dock(view) }</div>
                 { layout::overlays(view) }
             </>

@@ -21,7 +21,6 @@ use crate::session::{BranchInfo, MarkKind, Status, TimelineMark};
 use crate::sim::{Micros, NodeId};
 use crate::strings::Strings;
 use crate::strings::values::mark_kind;
-use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::focus::BY_POINTER;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::command::Command;
@@ -105,16 +104,15 @@ pub fn Timeline(props: &TimelineProps) -> Html {
     let level_min = if fitted.is_some() { WHOLE_RUN } else { UNZOOMED };
     let rows = props.branches.iter();
     let rows = rows.map(|branch| branch_row(props, branch, window));
-    let extras = EXTRAS_SLOT.get().filter(|_| props.zooms);
     html! {
         <>
             if let Some(chart) = &props.chart { <div class="chart" data-role="chart">{ chart.emit(window) }</div> }
             <section class="timeline" aria-label={strings.timeline}>
                 <ul class="timeline__rows" ~style={format!("--from:{};--span:{}", window.from.0, window.span.0)}>{ for rows }</ul>
-                { extras.map(|extras| (extras.zoom)(strings, window, level_min, &zoom, &previous_start)) }
+                if props.zooms { { zoom_buttons(strings, window, level_min, &zoom, &previous_start) } }
                 <div class="timeline__ends">
                     <span>{ window.from.to_string() }</span>
-                    { extras.map(|extras| (extras.legend)(strings, &props.marks)) }
+                    if props.zooms { { legend(strings, &props.marks) } }
                     <span>{ (window.from + window.span).to_string() }</span>
                 </div>
             </section>
@@ -129,26 +127,6 @@ fn zoom_into(outer: Stretch, level: u32, previous_start: Micros, now: Micros) ->
     window.from += outer.from;
     window
 }
-
-/// The parts of the timeline that are downloaded later, with the chunk `actions`. Calling them only through these
-/// pointers keeps their code out of the first download.
-pub struct Extras {
-    zoom: fn(&Strings, Stretch, ZoomLevel, &UseStateHandle<ZoomLevel>, &PreviousStart) -> Html,
-    legend: fn(&Strings, &[TimelineMark]) -> Html,
-    branch_name: fn(&BranchInfo, &TimelineProps) -> Html,
-}
-
-/// Holds [`EXTRAS`] once the chunk `actions` has loaded. Until then, the timeline is drawn without those parts.
-pub(in crate::ui) static EXTRAS_SLOT: Slot<Extras> = Slot::new();
-
-pub(crate) static EXTRAS: Extras = Extras {
-    zoom: zoom_buttons,
-    legend,
-    branch_name: |branch, props| {
-        let parent = branch.parent.and_then(|(id, ..)| props.branches.iter().find(|other| other.id == id));
-        html! { <BranchName branch={branch.clone()} parent={parent.cloned()} on={&props.on} /> }
-    },
-};
 
 /// Where the window began at the previous render.
 type PreviousStart = Rc<RefCell<Micros>>;
@@ -213,8 +191,10 @@ fn horizon(until: Micros) -> Micros {
 fn branch_row(props: &TimelineProps, branch: &BranchInfo, window: Stretch) -> Html {
     let forked_at = branch.parent.map_or(Micros::ZERO, |(_id, _step, time)| time);
     let bar_style = format!("{};--end:{}", style_at(forked_at), branch.known_until.0);
-    let extras = EXTRAS_SLOT.get().filter(|_| props.branches.len() > 1);
-    let name = extras.map(|extras| (extras.branch_name)(branch, props));
+    let name = (props.branches.len() > 1).then(|| {
+        let parent = branch.parent.and_then(|(id, ..)| props.branches.iter().find(|other| other.id == id));
+        html! { <BranchName branch={branch.clone()} parent={parent.cloned()} on={&props.on} /> }
+    });
     let switch = {
         let (id, on) = (branch.id, props.on.clone());
         move |_: MouseEvent| on.emit(Command::ShowBranch(id))
