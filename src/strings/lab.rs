@@ -119,6 +119,7 @@ tables! {
     teach_last_course: "Use the course that you opened last", "使用最近打开的课程";
     course_present: "Present its stories", "演示其中的故事";
     course_open: "Open the lesson", "进入本课";
+    course_story: "Then story {0}: {1}", "接着看故事 {0}：{1}";
     course_variants: "Broken variants: {0}", "错误变体：{0}";
     course_change: "Change this course (for teachers)", "修改课程（教师）";
     course_none: "No course has been opened in this browser yet. Open your teacher's link once, and the course will appear here.",
@@ -235,7 +236,7 @@ tables! {
         "已检查 {0} / {1} 个状态，深度 {2}，每秒 {3} 个";
     search_shrinking: "Found. Simplifying it: {0} actions left after {1} runs",
         "找到了，正在精简：尝试 {1} 次后还剩 {0} 个操作";
-    search_found: "Broken: {0}", "被违反：{0}";
+    search_found: "“{0}” is violated", "“{0}”被违反";
     search_overdue: "Overdue: {0}", "迟迟没有实现：{0}";
     search_overdue_note: "An “eventually” property has no definite moment of violation. The branch stops where the search gave up waiting.",
         "“终将”类性质没有确定的违反时刻：这个分支会停在搜索放弃等待的那一刻。";

@@ -95,6 +95,7 @@ tables! {
     what_if_links: "What if: compare with your own numbers", "假设分析：用自己的数字来比较";
     variants_intro: "Each broken variant leaves out one rule. Choose one, and make a property fail.",
         "每个变体都少了一条规则。选一个，想办法让某条性质被违反。";
+    more_variants: "{0} more variants", "还有 {0} 个变体";
     variant_running: "running", "正在运行";
     variant_run: "Run this one", "运行这个";
     mistakes: "Common misconceptions", "常见误解";

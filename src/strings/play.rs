@@ -47,7 +47,7 @@ tables! {
     go_to: "Go to this moment", "回到这一刻";
     idle: "Nothing more happens by itself. Send a request, break something, or repair a fault.", "现在不会自行发生任何事。请发一个请求、制造故障，或修复故障。";
     still_true: "Still true:", "仍然成立：";
-    broken: "Broken guarantee:", "保证被打破：";
+    broken: "This guarantee was broken:", "这条保证被打破了：";
     because: "It does not apply, because {0}", "它在这里不适用，因为{0}";
     not_promised: "Not guaranteed here:", "这次运行无法保证：";
     guess: "Guess, if you like: {0}", "愿意的话，猜一猜：{0}";

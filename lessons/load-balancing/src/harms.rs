@@ -19,7 +19,7 @@ fn captured_load(played: &Played<Balancing>, lang: Lang) -> Harm {
     let Some(shown) = captor.or(backends.iter().max_by_key(|it| it.picked)) else { return Harm::default() };
     let percent = |part: usize, whole: usize| format!("{} %", (100 * part + whole / 2) / whole.max(1));
     let promise =
-        Figure::new(say!(lang, "{in_use} in use, fair share", "{in_use} 台在用，公平份额"), percent(1, in_use));
+        Figure::new(say!(lang, "{in_use} trusted, fair share", "信任 {in_use} 台，公平份额"), percent(1, in_use));
     let name = BalancingLesson::name(played.world, shown.id);
     let fact = Figure::new(say!(lang, "{name} gets", "{name} 得到"), percent(shown.picked as usize, recent.len()));
     Harm::new(promise, fact).parted_if(captor.is_some(), [shown.id])

@@ -21,7 +21,7 @@ pub mod variants;
 
 use crate::homework::course::Part;
 use crate::i18n::{Lang, Text, fill};
-use crate::session::{Params, PredictionView, StoryView, TaskView};
+use crate::session::{Choice, Params, PredictionView, StoryView, TaskView, VARIANT};
 use crate::strings::Strings;
 use crate::ui::browser::chunks::Slot;
 use crate::ui::browser::chunks::{self, Chunk, use_chunks};
@@ -39,7 +39,7 @@ use setup::Specs;
 use std::cell::Cell;
 use std::rc::Rc;
 use story::{After, CARDS_SLOT, Showing, StoryPanel, Way};
-use tracks::{next_track, track_tasks};
+use tracks::{next_track, recommended, track_tasks};
 use variants::{choices, is_taken};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -127,6 +127,9 @@ pub struct Props {
     /// Whether the reader has acted on their task, or has the tray open.
     #[prop_or_default]
     pub is_at_work: bool,
+    /// Whether the run stands at its start until it gets a request.
+    #[prop_or_default]
+    pub awaits_request: bool,
     /// The parts of the lesson that the course includes, if it was opened from a course.
     #[prop_or_default]
     pub course: Option<Rc<Part>>,
@@ -266,15 +269,20 @@ fn save_solved(strings: &Strings, props: &Props) -> Option<String> {
 
 /// What the end of the story offers.
 fn after(props: &Props) -> After {
-    let mut choices = choices(props.specs).unwrap_or_default().iter();
     let entry = chunks::opening(props.lesson);
-    let is_offered = |value| entry.is_none_or(|entry| (entry.offers)(&props.params, "variant", value));
-    // The first broken variant that the run and the course allow. Value 0 is the correct protocol.
-    let variant =
-        choices.find(|choice| choice.value != 0 && is_offered(choice.value) && is_taken(&props.course, choice));
+    let is_offered = |value| entry.is_none_or(|entry| (entry.offers)(&props.params, VARIANT, value));
+    // Value 0 is the correct protocol.
+    let is_allowed = |it: &&Choice| it.value != 0 && is_offered(it.value) && is_taken(&props.course, it);
+    let allowed = || choices(props.specs).unwrap_or_default().iter().filter(is_allowed);
+    let tasks = track_tasks(props);
+    // A demonstration's own variant is that of a task which it recommends.
+    let is_recommended = |it: &&Choice| {
+        recommended(props).is_some() && tasks.iter().any(|task| task.params.contains(&(VARIANT, it.value)))
+    };
+    let variant = allowed().find(is_recommended).or_else(|| allowed().next());
     After {
         lesson: props.lesson,
-        tasks: track_tasks(props).into(),
+        tasks: tasks.into(),
         variant: variant.map(|choice| &choice.label),
         track: next_track(props).map(|(track, command)| (&track.title, command)),
         on: props.on.clone(),

@@ -75,7 +75,7 @@ pub struct After {
     pub lesson: &'static str,
     /// The tasks, and whether they are solved.
     pub tasks: Rc<[TaskView]>,
-    /// The first broken variant, if the lesson has one.
+    /// The broken variant to try, if the lesson has one.
     pub variant: Option<&'static Text>,
     /// The title of the lesson's next story, and the command that begins it.
     pub track: Option<(&'static Text, Command)>,
@@ -95,6 +95,7 @@ pub fn StoryPanel(props: &Props) -> Html {
     let is_introduction = props.way == Way::Alive || is_before_first_card;
     let shown = match props.showing {
         Showing::Coming(card, _) | Showing::Turned(card) => card,
+        Showing::Without(id) => props.story.iter().position(|card| card.id == id).unwrap_or(latest),
         _ => latest,
     };
     // A new card is read from its title on, however far the last one was scrolled.

@@ -12,8 +12,9 @@ use crate::session::{TaskView, asked_rule};
 use crate::strings::{PlayStrings, Strings};
 
 use crate::ui::browser::animation::is_phone;
+use crate::ui::browser::deferred::next_task as next_turn;
 use crate::ui::browser::enrolment;
-use crate::ui::browser::focus::{come_to, is_on_page};
+use crate::ui::browser::focus::{bring, come_to, find, is_on_page};
 use crate::ui::browser::prose::prose_text;
 use crate::ui::browser::settings::use_prefs;
 use crate::ui::browser::storage::{self, use_other_tabs};
@@ -23,6 +24,9 @@ use crate::ui::model::route::{LessonRoute, Page, is_level};
 use crate::ui::model::warm_ups::warm_up_suffix;
 use crate::ui::site::map::page_link;
 use crate::ui::site::progress::{self, may_go as storage_warning};
+use crate::ui::widgets::long_list::{self, fold};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Element;
 use yew::prelude::*;
 
 static OPEN_LEVEL: Text = Text::new("Open this level", "打开这一关");
@@ -32,6 +36,11 @@ static TASKLESS: Text = Text::new(
     "Runs of this story solve no task. Choose a task below: it begins a run of its own.",
     "这段讲解中的运行不计入任务。请在下面选一个任务，它会另外开始一次运行。",
 );
+static HOW_TO_BEGIN: Text = Text::new(
+    "Nothing moves until you send a request. Press “Faults and requests”, set up any fault that must be there from the start, and then send one.",
+    "发出请求之前，一切都不会动。请按“故障与请求”，先设好一开始就需要的故障，再发请求。",
+);
+static MORE_TASKS: Text = Text::new("{0} more tasks", "还有 {0} 个任务");
 static FOREIGN_SEED: Text = Text::new(
     "This run does not have one of your seeds, so it does not count in this course.",
     "这次运行用的不是你的种子，在本课程中不计分。",
@@ -45,6 +54,21 @@ fn use_scroll_to_task(props: &Props) {
         (Some(_), true) if !is_on_page("#tab-tasks:focus") => come_to(".task--asked"),
         (Some(_), false) => on.emit(Command::LoadAllProse),
         _ => {}
+    });
+}
+
+/// On a phone the tray covers the column, so it makes room for the card of a task that has just been solved.
+#[hook]
+fn use_room_for_ending(props: &Props, has_ended: bool) {
+    let on = props.on.clone();
+    use_effect_with(has_ended, move |has_ended| {
+        if *has_ended && is_phone() && is_on_page("[data-role=tray]") {
+            on.emit(Command::ToggleTray);
+            spawn_local(async {
+                next_turn().await;
+                find(".task--ended .task__fit").inspect(bring);
+            });
+        }
     });
 }
 
@@ -85,10 +109,15 @@ pub fn TasksPanel(props: &Props) -> Html {
     let card = |task: &&TaskView| task_card(lang, props, task, (is_solved(task), Some(task.id) == current));
     let has_current = tasks.first().is_some_and(|task| Some(task.id) == current);
     let (current_task, others) = tasks.split_at(usize::from(has_current));
+    use_room_for_ending(props, current_task.iter().any(|task| solves(task)));
+    // Each task of a course is homework, so none is folded away.
+    let shown_count = if props.course.is_some() { others.len() } else { long_list::shown_count(others.len()) };
+    let (shown, folded) = others.split_at(shown_count);
     let list = html! {
         <>
             if solved > 0 { { storage_warning(lang) } }
-            <ol>{ for others.iter().map(card) }</ol>
+            <ol>{ for shown.iter().map(card) }</ol>
+            { fold(MORE_TASKS.get(lang), folded.len(), folded.iter().any(|task| solves(task)), html! { <ol>{ for folded.iter().map(card) }</ol> }) }
             if props.course.is_none() { { assignments(lang, props.lesson) } }
             { page_link(strings, Page::Tasks, &course) }
         </>
@@ -151,6 +180,18 @@ fn ending(lang: Lang, props: &Props, task: &TaskView, next: Option<&'static str>
     }
 }
 
+/// Scrolls to a hint that the reader has just unfolded, since on a phone it may lie below the column's edge.
+fn show_hint(event: MouseEvent) {
+    let summary = event.target_dyn_into::<Element>().filter(|it| it.tag_name() == "SUMMARY");
+    let Some(hint) = summary.and_then(|summary| summary.parent_element()) else { return };
+    spawn_local(async move {
+        next_turn().await;
+        if hint.has_attribute("open") {
+            bring(&hint);
+        }
+    });
+}
+
 fn put_first(tasks: &mut Vec<&TaskView>, id: Option<&str>) {
     if let Some(index) = tasks.iter().position(|task| Some(task.id) == id) {
         let task = tasks.remove(index);
@@ -174,7 +215,7 @@ fn task_card(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (
     let (title, html) = props.prose.get(&format!("task.{id}")).unwrap_or_default();
     // In a task's prose, the hints begin at the first `<details>`.
     let (goal, hint) = html.split_at(html.find("<details").unwrap_or(html.len()));
-    let hint = html! { if !hint.is_empty() { <div class="task__hint">{ prose_text(hint) }</div> } };
+    let hint = html! { if !hint.is_empty() { <div class="task__hint" onclick={show_hint}>{ prose_text(hint) }</div> } };
     // A task `fits` if the run has the parameters that it needs. A level of *Design a system* has its own page.
     let is_solvable_here = task.fits && task.solved.is_none() && !is_level(id);
     let course = props.course.as_ref().map(|course| course.query().to_owned());
@@ -188,6 +229,7 @@ fn task_card(lang: Lang, props: &Props, task: &TaskView, (solved, is_current): (
                 // On a phone the text makes room for what followed an act.
                 <details class="task__goal" open={!(props.is_at_work && is_phone())}>
                     <summary>{ PlayStrings::of(lang).task_text }</summary>{ prose_text(goal) }
+                    if props.awaits_request { <p class="task__begin" data-role="how-to-begin">{ HOW_TO_BEGIN.get(lang) }</p> }
                 </details>
                 <Conditions task={id} query={&props.conditions} on={&props.on} />
                 { hint }

@@ -2,15 +2,17 @@
 
 use super::Props;
 use crate::homework::course::Part;
-use crate::i18n::Lang;
+use crate::i18n::{Lang, Text};
 use crate::lessons::stories;
 use crate::session::{Param, Params, Session, TaskView, Track};
 use crate::strings::Strings;
 use crate::ui::browser::chunks;
 use crate::ui::model::command::Command;
 use crate::ui::model::stories::{is_offered_in, is_withheld, running_demonstration, story_params};
-use crate::ui::site::map;
 use yew::prelude::*;
+
+/// The label of a lesson's stories after its first. A course does not show it, since it may require them.
+static FURTHER: Text = Text::new("Going further", "进阶");
 
 /// A button for each story that the course does not withhold; nothing for a lesson with only one story.
 pub(in crate::ui) fn tracks_row_in(course: Option<&Part>, lang: Lang, run: &Session, on: &Callback<Command>) -> Html {
@@ -26,7 +28,7 @@ pub(in crate::ui) fn tracks_row_in(course: Option<&Part>, lang: Lang, run: &Sess
     html! {
         <div class="tracks" role="group" aria-label={Strings::of(lang).actions().tracks}>
             { track_button(lang, run, first_track, on) }
-            if !further.is_empty() { <p class="quiet">{ map::FURTHER.get(lang) }</p> }
+            if !further.is_empty() && course.is_none() { <p class="quiet">{ FURTHER.get(lang) }</p> }
             { for further.iter().map(|index| track_button(lang, run, &all[*index], on)) }
         </div>
     }
@@ -55,7 +57,8 @@ pub(super) fn recommended(props: &Props) -> Option<&'static [&'static str]> {
     Some(story.tasks.leads_to)
 }
 
-/// The tasks that the running track has or recommends. A track without any leads on to all tasks of the lesson.
+/// The tasks that the running demonstration recommends, or else those of the running track. A track without any leads
+/// on to all tasks of the lesson.
 pub fn track_tasks(props: &Props) -> Vec<TaskView> {
     let track = tracks(props.lesson).iter().find(|track| is_running(&props.params, props.specs.0, track));
     let recommended = recommended(props);
@@ -64,7 +67,7 @@ pub fn track_tasks(props: &Props) -> Vec<TaskView> {
         None => track.is_some_and(|track| track.admits(task.params)),
     };
     let mut tasks = props.tasks.to_vec();
-    if tasks.iter().any(belongs_to_track) {
+    if recommended.is_some() || tasks.iter().any(belongs_to_track) {
         tasks.retain(belongs_to_track);
     }
     tasks

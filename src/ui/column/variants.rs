@@ -10,6 +10,7 @@ use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::model::command::Command;
 use crate::ui::model::route::Page;
 use crate::ui::site::map::page_link;
+use crate::ui::widgets::long_list::{self, fold};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -41,10 +42,19 @@ pub fn variants_panel(lang: Lang, props: &Props) -> Html {
     let choices = choices.iter().filter(|choice| {
         offers.is_none_or(|offers| offers(&props.params, VARIANT, choice.value)) && is_taken(&props.course, choice)
     });
+    let choices = Vec::from_iter(choices);
+    // The first choice is the correct protocol.
+    let (shown, folded) =
+        choices.split_at(choices.len().min(1) + long_list::shown_count(choices.len().saturating_sub(1)));
+    let list =
+        |choices: &[&Choice]| html! { <ul>{ for choices.iter().map(|choice| variant(lang, props, choice)) }</ul> };
+    let running = props.params.get(props.specs.0, VARIANT);
+    let folds_running = folded.iter().any(|choice| choice.value == running);
     html! {
         <div class="variants">
             <p class="quiet">{ strings.more().variants_intro }</p>
-            <ul>{ for choices.map(|choice| variant(lang, props, choice)) }</ul>
+            { list(shown) }
+            { fold(strings.more().more_variants, folded.len(), folds_running, list(folded)) }
             // A course has its own choice of them.
             if props.course.is_none() {
                 { page_link(strings, Page::Broken, &format!("/{}", props.lesson)) }

@@ -98,7 +98,7 @@ pub fn StatePanel(props: &Props) -> Html {
     html! {
         <div class="state">
             { logs.clone() }
-            { for kinds(&shown.variables).into_iter().map(table) }
+            { for kinds(&shown.variables).into_iter().flat_map(|kind| groups(kind, &props.views)).map(table) }
             <p class="quiet state__legend">
                 <span>{ icon(Sign::Disk) }{ strings.more().on_disk_note }</span>
                 <span><mark>{ strings.more().just_changed }</mark></span>
@@ -125,6 +125,15 @@ fn kinds(nodes: &[Vec<Variable>]) -> Vec<Vec<usize>> {
         }
     }
     kinds
+}
+
+/// Many columns cut each value to a few letters. So if many nodes form groups, such as A1 to A3 and B1 to B3, each group
+/// gets a table.
+fn groups(kind: Vec<usize>, views: &[NodeView]) -> Vec<Vec<usize>> {
+    const COLUMNS_MAX: usize = 5;
+    let group_of = |node: &usize| views[*node].name.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let groups = Vec::from_iter(kind.chunk_by(|a, b| group_of(a) == group_of(b)).map(<[usize]>::to_vec));
+    if kind.len() > COLUMNS_MAX && groups.iter().all(|group| group.len() > 1) { groups } else { vec![kind] }
 }
 
 /// The variables of some nodes, each once, in the order in which they are first met.

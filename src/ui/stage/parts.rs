@@ -86,9 +86,14 @@ pub fn drawn_links<'a>(
     props: &'a StageProps,
 ) -> impl Iterator<Item = (&'a SceneLink, &'a (String, Rc<str>))> {
     let is_server = |id: NodeId| props.staging.servers.contains(&id);
-    // A link between two clients matters only once it is used or cut. The board marks those that it hides as absent.
+    let has_server = move |link: &SceneLink| is_server(link.a) || is_server(link.b);
+    let reaches_server =
+        move |id: NodeId| board.scene.links.iter().any(|link| (link.a == id || link.b == id) && has_server(link));
+    // A link between two clients matters only once it is used or cut, or if one of them has no link to a server. The board
+    // marks those that it hides as absent.
     board.scene.links.iter().zip(&board.links).filter(move |(link, (class, _))| {
-        let matters = is_server(link.a) || is_server(link.b) || link.used || link.cut_ab || link.cut_ba;
+        let is_notable = has_server(link) || link.used || link.cut_ab || link.cut_ba;
+        let matters = is_notable || reaches_server(link.a) != reaches_server(link.b);
         matters && !class.ends_with("link--absent")
     })
 }

@@ -7,6 +7,7 @@ pub(super) mod dropdown;
 pub(super) mod hand_out;
 pub(super) mod icons;
 pub mod live_region;
+pub(super) mod long_list;
 pub mod notices;
 pub(super) mod option_count;
 pub(super) mod paged;

@@ -23,8 +23,10 @@ async function skipToChange(lesson) {
 }
 
 /** Leaves the current task for another. */
-async function turnTo({ page }, id) {
+async function turnTo(lesson, id) {
+  const { page } = lesson;
   await page.click('[data-role=all-tasks] > summary');
+  await lesson.unfoldList();
   await page.click(`[data-id=${id}] [data-role=make-current]`);
 }
 
@@ -87,6 +89,27 @@ async function keepsGoalInView(lesson) {
   for (const part of [`${TASK} [data-role=conditions]`, '[data-role=caused] li:last-child']) assert.ok(await lesson.inView(part), part);
 }
 
+/** The course's first task says how to begin, its hint shows when it is unfolded, and the tray makes room for Hand in. */
+async function solvesFirstTask(lesson) {
+  const { page } = lesson;
+  await page.setViewportSize({ width: 390, height: 660 });
+  await lesson.follow('#/lesson/foundations?task=left-waiting');
+  await page.locator('[data-role=how-to-begin]').waitFor();
+  await page.tap(`${TASK} .task__hint summary`);
+  await page.waitForTimeout(100);
+  assert.ok(await lesson.inView(`${TASK} .task__hint p`));
+  await page.tap(`${TASK} .task__hint summary`);
+  const tray = await lesson.tray('nodes');
+  await tray.locator('[data-thing=node-0]').tap();
+  await tray.getByRole('button', { name: /N1 ?→ ?N2/ }).tap();
+  await (await lesson.tray('requests')).locator('[data-role=request]').first().tap();
+  await page.tap('.transport__play');
+  await lesson.skipTo('.task--ended');
+  await tray.waitFor({ state: 'detached' });
+  await page.waitForTimeout(100);
+  assert.ok(await lesson.inView(`${TASK} [data-role=hand-in]`));
+}
+
 export default {
   async "a phone keeps a task's goal, its nodes and its hand-in in view, and a line that is lost can be undone"(visits) {
     const lesson = await visits.visit({ ...AT_START, ...PHONE, path: '#/lesson/broadcast' });
@@ -94,6 +117,7 @@ export default {
     await undoesLoss(lesson);
     await solvesByViolation(lesson);
     await choosesSidesInPlace(lesson);
+    await solvesFirstTask(lesson);
   },
 
   async 'on a phone, a solved task says what it showed, and the table of nodes has the whole result'(visits) {
@@ -160,6 +184,9 @@ export default {
 
     await lesson.follow('#/lesson/self-healing');
     await lesson.show('tasks');
+    await page.locator('.task').first().waitFor();
+    assert.equal(await page.locator('.task:visible').count(), 6);
+    await lesson.unfoldList();
     await page.locator('.task', { hasText: 'Outlast a pause' }).locator('[data-role=make-current]').click();
     await page.locator('.lesson__controls [data-role=reason]', { hasText: 'Your move' }).waitFor();
     await page.locator('.node', { hasText: 'Kubelet' }).locator('[data-pick]').first().press('Enter');

@@ -51,8 +51,8 @@ export default {
     assert.ok((await (await lesson.tray()).boundingBox()).x >= 360);
     assert.ok(await lesson.inView(`${current} > h2`));
 
-    await assertAnnounced(lesson, { lang: 'en', headline: /^Broken: /, reasons: /from S to C1 is lost[^]*charges 5/, lost: /charges 5[^]*lost from S to C1/ });
-    await assertAnnounced(lesson, { lang: 'zh-CN', headline: /^被违反：/, reasons: /丢失[^]*扣款 5/, lost: /扣款 5[^]*消息丢失/ });
+    await assertAnnounced(lesson, { lang: 'en', headline: /^“.+” is violated/, reasons: /from S to C1 is lost[^]*charges 5/, lost: /charges 5[^]*lost from S to C1/ });
+    await assertAnnounced(lesson, { lang: 'zh-CN', headline: /^“.+”被违反/, reasons: /丢失[^]*扣款 5/, lost: /扣款 5[^]*消息丢失/ });
   },
 
   async 'no lesson cuts a name or a tab inside, or describes a node by its name alone'(visits) {

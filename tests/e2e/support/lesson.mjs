@@ -170,6 +170,13 @@ export class Lesson {
     });
   }
 
+  /** Shows all of a long list of tasks or variants. */
+  async unfoldList() {
+    await this.page.locator('.tasks .task, .variants .variant').first().waitFor();
+    const fold = this.page.locator('[data-role=rest-of-list]:not([open]) > summary');
+    if (await fold.isVisible()) await fold.click();
+  }
+
   button(name) {
     return this.page.getByRole('button', { name, exact: true });
   }

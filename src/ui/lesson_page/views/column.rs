@@ -1,6 +1,7 @@
 //! The text column beside the stage, and what can cover it: the inspector, or the card of a violated property.
 
 use super::{View, as_node, inspector, late_views, warnings};
+use crate::sim::Micros;
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::column::StoryColumn;
 use crate::ui::column::conditions::ConditionsQuery;
@@ -71,6 +72,7 @@ fn tabs(view: &View, prose: Prose) -> Html {
             story={snapshot.cards.clone()} way={cards::playback_state(player)} showing={cards::showing(player)}
             prediction={snapshot.question.clone().filter(|_| player.questions().is_shown())}
             tasks={snapshot.tasks.clone()} {task} evidence={snapshot.task_end.clone()} {conditions} is_at_work={player.can_undo() || player.overlays().is_tray_open()}
+            awaits_request={snapshot.status.now == Micros::ZERO && snapshot.status.next_at.is_none()}
             specs={Specs(run.param_specs())} params={run.params().clone()} seed={run.seed()} link={&view.queries.link}
             own={modes.shown().is_own() && !modes.is_autoplay()} watched={modes.shown().watched().map(str::to_owned)}
             tab={modes.tab()} is_presenting={player.panels().is_presenting()} {play} on={&on.command} offers_replay_without={cards::offered_replay_without(player).is_some()} />

@@ -102,7 +102,9 @@ pub fn guarantee(view: &View) -> Option<Html> {
     };
     Some(html! {
         <div class="promise" data-role={role}>
-            { icon(sign) }<strong>{ heading }</strong>{ " " }{ &guarantee.words }{ " " }{ reason }
+            { icon(sign) }<strong>{ heading }</strong>{ " " }
+            if role == "broken" { <q>{ &guarantee.words }</q> } else { { &guarantee.words } }
+            { " " }{ reason }
         </div>
     })
 }

@@ -232,8 +232,7 @@ impl Attempt {
     }
 
     pub fn buttons(&self, lang: Lang) -> Vec<ToolButton> {
-        let situation = self.situation(lang);
-        self.round().tools.iter().enumerate().map(|(index, tool)| situation.button(index, tool)).collect()
+        self.situation(lang).buttons(self.round().tools)
     }
 
     /// The events of the last press.

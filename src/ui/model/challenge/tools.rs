@@ -128,26 +128,54 @@ impl<'a> Situation<'a> {
         tools.iter().enumerate().any(|(index, tool)| tool.repair.is_some() && !self.unrepaired(index).is_empty())
     }
 
-    pub fn button(self, index: usize, tool: &Tool) -> ToolButton {
+    /// A button for each tool, in order, and then one for the repairs of each tool that can cause several faults.
+    pub fn buttons(self, tools: &[Tool]) -> Vec<ToolButton> {
+        let (mut buttons, mut repair_buttons) = (Vec::new(), Vec::new());
+        for (index, tool) in tools.iter().enumerate() {
+            match self.repair_button(index, tool) {
+                Some(repair) if tool.at_once == 1 => buttons.push(repair),
+                repair => {
+                    let lasting_count = repair.as_ref().map_or(0, |it| it.offers.len());
+                    buttons.push(self.fault_button(index, tool, lasting_count < tool.at_once));
+                    repair_buttons.extend(repair);
+                }
+            }
+        }
+        buttons.append(&mut repair_buttons);
+        buttons
+    }
+
+    fn fault_button(self, index: usize, tool: &Tool, has_room: bool) -> ToolButton {
         let lasting = self.unrepaired(index);
-        let repair = |target: &&str| {
-            let (name, act) = tool.repair?;
-            let what = Move { tool: index, target: (*target).to_owned(), is_repair: true };
-            self.offer(tool, what, act, fill(in_lang(name, self.lang), &[&target.replace('-', "–")]))
-        };
-        let mut offers = Vec::from_iter(lasting.iter().filter_map(repair));
-        if let ([repair], 1) = (&offers[..], tool.at_once) {
-            return ToolButton { label: repair.label.clone(), offers, asks_target: false };
-        }
-        if offers.len() < tool.at_once {
-            let is_new = |target: &String| tool.repair.is_none() || !lasting.contains(&target.as_str());
-            let targets = self.targets(tool).into_iter().filter(|(target, _)| is_new(target));
-            let what = |target| Move { tool: index, target, is_repair: false };
-            offers.splice(0..0, targets.filter_map(|(target, label)| self.offer(tool, what(target), tool.act, label)));
-        }
+        let is_new = |target: &String| tool.repair.is_none() || !lasting.contains(&target.as_str());
+        let targets = self.targets(tool).into_iter().filter(|(target, _)| has_room && is_new(target));
+        let what = |target| Move { tool: index, target, is_repair: false };
+        let offers = targets.filter_map(|(target, label)| self.offer(tool, what(target), tool.act, label)).collect();
         let asks_target = tool.targets == MESSAGES || tool.targets.contains(' ');
         let label = in_lang(tool.name, self.lang).to_owned() + if asks_target { "…" } else { "" };
         ToolButton { label, offers, asks_target }
+    }
+
+    /// `None` if no fault of the tool lasts.
+    fn repair_button(self, index: usize, tool: &Tool) -> Option<ToolButton> {
+        let (name, act) = tool.repair?;
+        let name = in_lang(name, self.lang);
+        let repair = |target: &&str| {
+            let what = Move { tool: index, target: (*target).to_owned(), is_repair: true };
+            self.offer(tool, what, act, fill(name, &[&target.replace('-', "–")]))
+        };
+        let mut offers = Vec::from_iter(self.unrepaired(index).iter().filter_map(repair));
+        if offers.len() < 2 {
+            return Some(ToolButton { label: offers.first()?.label.clone(), offers, asks_target: false });
+        }
+        if tool.targets == MESSAGES {
+            for (target, label) in self.targets(tool) {
+                if let Some(offer) = offers.iter_mut().find(|it| it.what.target == target) {
+                    offer.label = [name, self.lang.pick(": ", "："), &label].concat();
+                }
+            }
+        }
+        Some(ToolButton { label: fill(name, &[""]).trim().to_owned() + "…", offers, asks_target: true })
     }
 
     /// Each target as the act has it, and as the learner reads it.

@@ -7,8 +7,8 @@ use crate::sim::{NodeId, RecordId};
 use crate::strings::Strings;
 use std::rc::Rc;
 
-static BROKEN: Text = Text::new("Broken: {0}", "被违反：{0}");
-static OVERDUE: Text = Text::new("Overdue: {0}", "迟迟没有实现：{0}");
+static BROKEN: Text = Text::new("“{0}” is violated", "“{0}”被违反");
+static OVERDUE: Text = Text::new("“{0}” is overdue", "“{0}”迟迟没有实现");
 
 #[derive(Clone)]
 pub struct FailedProperty {
@@ -23,7 +23,7 @@ pub struct FailedProperty {
     pub overdue: Option<&'static str>,
 }
 
-/// A headline such as "Broken: Charged at most once". The property's name alone would read as if it held.
+/// A property's name is often a statement, such as "The total is right". The headline quotes it, or it would read as true.
 pub fn headline(property: &PropertyView, lang: Lang) -> String {
     let pattern = if property.kind == Kind::Eventually { &OVERDUE } else { &BROKEN };
     fill(pattern.get(lang), &[property.name.get(lang)])

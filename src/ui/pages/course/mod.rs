@@ -39,7 +39,6 @@ use crate::ui::model::my_courses::links::SavedLinks;
 use crate::ui::model::route::{LessonRoute, Page};
 use crate::ui::model::stories::is_offered;
 use crate::ui::site::hand_in::{HandIn, Run, instructions};
-use crate::ui::site::map::FURTHER;
 use crate::ui::site::map::{minutes, page_link};
 use crate::ui::site::progress::solved_before;
 use crate::ui::site::story_progress::{Resume, progress};
@@ -231,15 +230,15 @@ fn stories(entry: &Entry, syllabus: &Syllabus, route: &LessonRoute, lang: Lang) 
     if offered.is_empty() && syllabus.quiz_of(about.id).is_some() {
         return (Html::default(), workload::QUIZ_MINUTES);
     }
-    let further = offered.iter().skip(1).map(|(index, story)| {
-        let words = format!("{}{}{}", FURTHER.get(lang), lab.colon, lessons::story_title(about, *index, lang));
+    let later = offered.iter().zip(1..).skip(1).map(|((index, story), number): (_, u32)| {
+        let words = fill(lab.course_story, &[&number.to_string(), lessons::story_title(about, *index, lang)]);
         html! { <a class="btn" href={route.story_hash(story.name)}>{ words }</a> }
     });
     let links = html! {
         <p class="beside__row">
             <a class="btn btn--primary" href={route.hash()}
                 aria-label={format!("{}: {}", lab.course_open, about.title.get(lang))}>{ lab.course_open }</a>
-            { for further }
+            { for later }
         </p>
     };
     let sum = offered.iter().map(|(_, story)| u16::from(story.minutes)).sum();

@@ -10,7 +10,7 @@ pub(in crate::ui) use search::Search;
 
 use super::progress::{may_go, solved_before};
 use super::story_progress::progress;
-use crate::i18n::{Lang, Text, fill};
+use crate::i18n::{Lang, fill};
 use crate::lessons::{self, FAMOUS};
 use crate::session::Stage;
 use crate::strings::values;
@@ -37,9 +37,6 @@ thread_local! {
 
 /// The stored run of the famous failure that is featured on the map.
 const FEATURED_FAILURE: &str = "variant.acts-in-doubt";
-
-/// The label of a lesson's stories after its first.
-pub static FURTHER: Text = Text::new("Going further", "进阶");
 
 /// The address of the famous failures.
 pub(in crate::ui) const FAMOUS_ADDRESS: &str = "#/broken/famous";

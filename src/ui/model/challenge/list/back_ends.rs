@@ -195,7 +195,10 @@ pub static CAPTURED: Challenge = Challenge {
             "The balancer sends each request to the server with the fewest unanswered ones. It does not look at what the servers answer.",
             "均衡器把每个请求交给未答复请求最少的服务器。它不看服务器答复了什么。",
         ),
-        goal: ("With all six in use, one gets a third of the load", "六台都在用，一台却承担三分之一的请求"),
+        goal: (
+            "While the balancer trusts all six, one gets a third of the load",
+            "均衡器信任全部六台，一台却承担三分之一的请求",
+        ),
         hints: [
             ("Which fault makes a server look idle?", "哪种故障会让服务器显得很空闲？"),
             ("Cause errors at one server, and let about ten seconds pass.", "让一台服务器报错，然后等大约十秒。"),

@@ -401,3 +401,17 @@ fn progress_keeps_the_fewest_moves_and_what_it_does_not_know() {
     assert_eq!(progress.with("a/b", 2).moves("a/b"), Some(2));
     assert_eq!((progress.moves("c/d"), Progress::default().is_begun()), (None, false));
 }
+
+#[test]
+fn a_repair_has_a_button_of_its_own_where_a_tool_can_cause_several_faults() {
+    let system = named("break-silence+last-answer");
+    let labels = |presses| {
+        let buttons = played(system, presses).buttons(Lang::En);
+        Vec::from_iter(buttons.into_iter().filter(|it| !it.offers.is_empty()).map(|it| it.label))
+    };
+    let (one_down, two_down) = (labels("crash M1"), labels("crash M1, crash M2"));
+    assert!(one_down.ends_with(&["Restart M1".to_owned()]) && one_down.contains(&"Crash a module…".to_owned()));
+    assert!(two_down.ends_with(&["Restart…".to_owned()]) && !two_down.contains(&"Crash a module…".to_owned()));
+    let buttons = played(system, "crash M1").buttons(Lang::En);
+    assert!(buttons.iter().all(|it| it.offers.iter().all(|offer| offer.what.is_repair == (it.label == "Restart M1"))));
+}
