@@ -19,6 +19,8 @@ tables! {
     open_start: "Open the lesson from the start", "从头打开这一课";
     link_shared: "This is a shared run. Watch it from the start, or continue from here.",
         "这是别人分享的一次运行。可以从头观看，也可以从这里接着做。";
+    link_found: "The search found this run. Watch it from the start, or continue from here.",
+        "这是搜索找到的一次运行。可以从头观看，也可以从这里接着做。";
     link_said: "This is a shared run. The note in quotation marks is by the person who shared it, not part of the lesson.",
         "这是别人分享的一次运行。引号里的话出自分享者，不是课文。";
     said_story: "You are watching somebody else's run. The lesson tells its own story when you start it.",

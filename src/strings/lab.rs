@@ -137,6 +137,10 @@ tables! {
         "每一课都有：教学建议、任务与解答、常见误解和资料来源，适合打印。";
     guide_title: "Teacher guide", "教师指南";
     guide_lesson: "The lesson", "本课页面";
+    guide_challenge_title: "Before you explain: let them try", "讲解之前：先让学生试一试";
+    guide_challenge_note: "Begin with this lesson's challenge. It states a goal, offers a few buttons, and earns no marks. Let the students try it alone or in pairs, and ask one of them to say what went wrong in the system. Then begin the story.",
+        "先从本课的挑战开始。挑战给出一个目标和几个按钮，不计分。让学生独自或两人一组试一试，再请一位学生说说系统哪里出了错，然后开始讲解。";
+    guide_challenge: "The challenge", "本课的挑战";
     guide_tasks: "Tasks, with solutions", "任务与解答";
     guide_solution: "A solution, as a run", "一种解答（可播放的运行）";
 
@@ -237,7 +241,7 @@ tables! {
     search_shrinking: "Found. Simplifying it: {0} actions left after {1} runs",
         "找到了，正在精简：尝试 {1} 次后还剩 {0} 个操作";
     search_found: "“{0}” is violated", "“{0}”被违反";
-    search_overdue: "Overdue: {0}", "迟迟没有实现：{0}";
+    search_overdue: "“{0}” is overdue", "“{0}”迟迟没有实现";
     search_overdue_note: "An “eventually” property has no definite moment of violation. The branch stops where the search gave up waiting.",
         "“终将”类性质没有确定的违反时刻：这个分支会停在搜索放弃等待的那一刻。";
     search_small: "Actions needed to break it: {0} (when first found: {1}). The search began at {3}; the property breaks {2} later.",

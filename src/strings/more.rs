@@ -98,6 +98,7 @@ tables! {
     more_variants: "{0} more variants", "还有 {0} 个变体";
     variant_running: "running", "正在运行";
     variant_run: "Run this one", "运行这个";
+    variant_search: "Find a run that fails", "搜索出错的运行";
     mistakes: "Common misconceptions", "常见误解";
     show_run: "Show me a run", "看一次运行";
     solutions: "Solutions, as runs", "任务解答（可播放的运行）";

@@ -462,6 +462,7 @@ async fn a_variant_begins_a_run_of_its_own() {
         params: params.clone(),
         seed: 5,
         course: None,
+        link: Callback::from(|()| None),
         on,
     };
     let props = drawn(move || variants_panel(Lang::En, &shown));

@@ -31,6 +31,7 @@ use crate::ui::model::command::Command;
 pub use crate::ui::model::modes::{BUILD_TAB, MEASURE_TAB, STORY_TAB, TASKS_TAB};
 use crate::ui::model::modes::{PLAY_TAB, PRACTICE_TAB, READING_TAB};
 use crate::ui::model::player::task_end::TaskEnd;
+use crate::ui::model::route::lessons_challenge_hash;
 use crate::ui::site::progress::keep_solved;
 use crate::ui::widgets::live_region::Live;
 use crate::ui::widgets::tabs::{Tab, Tabs};
@@ -294,8 +295,10 @@ fn story(props: &Props) -> Html {
     let (prose, on) = (props.prose, props.on.clone());
     let after = PROGRESS_SLOT.get().map_or_else(After::default, |progress| (progress.after)(props));
     let asked = props.prediction.clone().filter(|_| question_replaces_card(props));
+    // A challenge would lead out of a course.
+    let challenge = lessons_challenge_hash(props.lesson).filter(|_| props.course.is_none()).map(AttrValue::from);
     html! {
         <StoryPanel story={props.story.clone()} watched={props.watched.clone()} way={props.way} showing={props.showing}
-            offers_replay_without={props.offers_replay_without} followed={props.play.clone()} {asked} {after} {prose} {on} />
+            offers_replay_without={props.offers_replay_without} followed={props.play.clone()} {asked} {challenge} {after} {prose} {on} />
     }
 }

@@ -26,6 +26,7 @@ use crate::ui::browser::settings::use_prefs;
 use crate::ui::model::cards::next_card;
 pub use crate::ui::model::cards::{Showing, Way};
 use crate::ui::model::command::Command;
+use crate::ui::model::player::cards::INTRODUCTION;
 use crate::ui::widgets::icons::{Sign, icon};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
@@ -33,6 +34,7 @@ use web_sys::js_sys::Date;
 use yew::prelude::*;
 
 static RETURN: Text = Text::new("Back to the story", "回到讲解");
+static TRY_FIRST: Text = Text::new("Try first: break it in a short challenge", "先试一试：在小挑战里弄坏它");
 static SKIP: Text = Text::new("Skip the question", "跳过此题");
 
 /// The properties of [`StoryPanel`].
@@ -61,6 +63,9 @@ pub struct Props {
     /// What followed the reader's act. It takes the card's place, unless a question has.
     #[prop_or_default]
     pub followed: Option<Html>,
+    /// The address of the challenge that the lesson's introduction offers.
+    #[prop_or_default]
+    pub challenge: Option<AttrValue>,
     /// The follow-ups offered at the end of the story.
     #[prop_or_default]
     pub after: After,
@@ -177,11 +182,15 @@ fn section(props: &Props, name: &str) -> Html {
 /// The introduction of the story, or of the lesson.
 fn introduction(strings: &Strings, props: &Props) -> Html {
     let first_card = props.story.first().map(|card| card.id);
-    let (title, html) = props.prose.get(&props.prose.introduction(first_card)).unwrap_or_default();
+    let section = props.prose.introduction(first_card);
+    let (title, html) = props.prose.get(&section).unwrap_or_default();
+    // A later story has an introduction of its own, and another subject than the challenge.
+    let challenge = props.challenge.as_ref().filter(|_| section == INTRODUCTION);
     html! {
         <section class="hook" hidden={props.asked.is_some()}>
             <h2>{ title }</h2>
             { prose_text(html) }
+            if let Some(address) = challenge { <a class="hook__challenge" data-role="challenge" href={address}>{ TRY_FIRST.get(strings.lang()) }</a> }
             { incident(strings, props) }
         </section>
     }

@@ -59,7 +59,8 @@ fn content(prefs: &Prefs, props: &Props, selected: &str) -> Html {
             html! { <practice::Loader lesson={props.lesson} is_presenting={props.is_presenting} {course} {on} /> }
         }
         VARIANTS_TAB => {
-            let variants = variants::Props { lesson: props.lesson, prose, specs, params, seed, course, on };
+            let link = props.link.clone();
+            let variants = variants::Props { lesson: props.lesson, prose, specs, params, seed, course, link, on };
             html! { <>{ questions(prefs, props) }{ variants_panel(prefs.lang(), &variants) }</> }
         }
         SETUP_TAB => {

@@ -7,6 +7,7 @@ use crate::session::{Choice, ParamKind, Params, VARIANT};
 use crate::strings::Strings;
 use crate::ui::browser::chunks;
 use crate::ui::browser::prose::{Prose, prose_text};
+use crate::ui::lab::{Lab, Panel};
 use crate::ui::model::command::Command;
 use crate::ui::model::route::Page;
 use crate::ui::site::map::page_link;
@@ -28,6 +29,8 @@ pub struct Props {
     pub seed: u64,
     /// The parts of the lesson that the course includes, if it was opened from a course.
     pub course: Option<Rc<Part>>,
+    /// Gives the link of the run at this moment, as the value of `run=`.
+    pub link: Callback<(), Option<String>>,
     /// Called with the reader's actions.
     pub on: Callback<Command>,
 }
@@ -85,10 +88,12 @@ fn variant(lang: Lang, props: &Props, choice: &Choice) -> Html {
     let corrected = props.params.corrected(specs);
     let running = props.params.get(specs, VARIANT) == choice.value && (choice.value != 0 || corrected == props.params);
     let changed = corrected.with(specs, VARIANT, choice.value);
-    let on_click = changed.ok().filter(|_| !running).map(|params| {
+    let on_run = changed.ok().filter(|_| !running).map(|params| {
         let seed = props.seed;
-        props.on.reform(move |_: MouseEvent| Command::RestartWith { params: params.clone(), seed })
+        props.on.reform(move |()| Command::RestartWith { params: params.clone(), seed })
     });
+    // A course that hides its solutions keeps the search out of sight, since it would solve tasks on variants.
+    let offers_search = choice.value != 0 && props.course.as_ref().is_none_or(|course| !course.hides_solutions());
     let html = props.prose.get(&format!("variant.{}", choice.name));
     html! {
         <li key={choice.name} class={classes!("variant", running.then_some("variant--running"))}
@@ -103,11 +108,50 @@ fn variant(lang: Lang, props: &Props, choice: &Choice) -> Html {
                 if let Some((_, html)) = html {
                     { prose_text(html) }
                 }
-                // The button stays after it was pressed, and so keeps the focus.
-                <button type="button" class="btn" aria-disabled={running.then_some("true")} onclick={on_click}>
-                    { strings.more().variant_run }
-                </button>
+                <Buttons lesson={props.lesson} {lang} is_running={running} {offers_search} {on_run} link={&props.link} on={&props.on} />
             </details>
         </li>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ButtonsProps {
+    lesson: &'static str,
+    lang: Lang,
+    is_running: bool,
+    offers_search: bool,
+    /// Begins a run of the variant.
+    on_run: Option<Callback<()>>,
+    link: Callback<(), Option<String>>,
+    on: Callback<Command>,
+}
+
+/// A variant's buttons, and below them the search for a run in which it fails. A button stays after it was pressed, and
+/// so keeps the focus.
+#[component]
+fn Buttons(props: &ButtonsProps) -> Html {
+    let strings = Strings::of(props.lang).more();
+    let wants_search = use_state_eq(|| false);
+    let is_searching = *wants_search && props.is_running;
+    let run = props.on_run.clone().unwrap_or_default();
+    let press = |searches: bool| {
+        let wants_search = wants_search.setter();
+        run.reform(move |_: MouseEvent| wants_search.set(searches))
+    };
+    html! {
+        <>
+            <p class="variant__buttons">
+                <button type="button" class="btn" aria-disabled={props.is_running.then_some("true")}
+                    onclick={(!props.is_running).then(|| press(false))}>{ strings.variant_run }</button>
+                if props.offers_search {
+                    <button type="button" class="btn" data-role="find-failure" aria-disabled={is_searching.then_some("true")}
+                        onclick={press(true)}>{ strings.variant_search }</button>
+                }
+            </p>
+            if is_searching {
+                <Lab panel={Panel::VariantSearch} lesson={props.lesson} lang={props.lang} ask={&props.link}
+                    say={props.on.reform(Command::OpenAsBranch)} />
+            }
+        </>
     }
 }

@@ -60,6 +60,8 @@ pub enum Panel {
     Measure,
     /// The search for failures from the current moment on. Emits links to runs, to be added as branches.
     Search,
+    /// The same search for the broken variant that is running. It starts at once.
+    VariantSearch,
     /// The rule builder; `detail` names the initial rule. Emits the titles of the tasks solved with it.
     Build,
 }

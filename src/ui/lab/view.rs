@@ -20,8 +20,8 @@ pub fn Lab(props: &Props) -> Html {
 pub(super) fn panel(props: &Props) -> Html {
     let Props { lesson, lang, .. } = *props;
     match props.panel {
-        Panel::Search => html! {
-            <Search {lesson} {lang} ask={props.ask.clone()} say={props.say.clone()} />
+        Panel::Search | Panel::VariantSearch => html! {
+            <Search {lesson} {lang} is_for_variant={props.panel == Panel::VariantSearch} ask={props.ask.clone()} say={props.say.clone()} />
         },
         Panel::Build => props.prose.map_or_else(Html::default, |prose| {
             html! {

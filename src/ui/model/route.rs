@@ -160,6 +160,17 @@ pub(in crate::ui) fn challenge_hash(id: &str, link: Option<&str>) -> String {
     format!("{CHALLENGES}/{id}{}", link.map(|link| format!("?run={link}")).unwrap_or_default())
 }
 
+/// The lessons that have a challenge. The challenges themselves are not in the first download.
+#[cfg(any(test, target_arch = "wasm32"))]
+const CHALLENGED: &str = "cache consistent-hashing counters heartbeat isolation load-balancing locks message-log paxos \
+    primary-backup quorum-replication raft retry transactions voting";
+
+/// The hash that opens a lesson's first unsolved challenge. `None` if the lesson has no challenge.
+#[cfg(any(test, target_arch = "wasm32"))]
+pub(in crate::ui) fn lessons_challenge_hash(lesson: &str) -> Option<String> {
+    CHALLENGED.split(' ').any(|it| it == lesson).then(|| challenge_hash(lesson, None))
+}
+
 /// Whether a task is a level or a brief.
 pub(in crate::ui) fn is_level(task: &str) -> bool {
     task.starts_with("level-") || task.starts_with("brief-")
@@ -203,6 +214,9 @@ pub(in crate::ui) fn passage_anchor(section: &str) -> String {
 
 /// The key that plays a stored run as soon as it opens.
 pub(in crate::ui) const WATCH: &str = "watch";
+
+/// The key of a run that the reader's own search has found.
+pub(in crate::ui) const FOUND: &str = "found";
 
 /// The key of the question at which the tab *Practice* opens: `#/lesson/raft?practice=vote.17`.
 pub(in crate::ui) const PRACTICE: &str = "practice";

@@ -29,6 +29,7 @@ export default {
       await page.locator('.stage .node').first().waitFor();
       assert.ok((await page.locator('.stage').boundingBox()).height >= 640);
       assert.equal(await page.locator('.lesson__strip, .lesson__controls :is(button, select):visible').count(), 1);
+      assert.equal(await page.getAttribute('.hook [data-role=challenge]', 'href'), '#/challenges/raft');
       if (!calm) await assertCalm(lesson);
       await lesson.menu('node-0', 'Crash');
       await page.locator('.lesson--free .node--down').waitFor();

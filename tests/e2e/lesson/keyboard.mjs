@@ -135,7 +135,7 @@ async function runsFoldedVariant({ page }) {
   assert.deepEqual(questions, ['#/what-if/raft-sites', '#/what-if/raft-timeout', '#/what-if/algorithms']);
   assert.equal(await page.locator('.variant :is(.prose, button):visible').count(), 0, 'only titles are shown');
   await variant.locator('summary').first().press('Enter');
-  await variant.getByRole('button').press('Enter');
+  await variant.getByRole('button', { name: 'Run this one' }).press('Enter');
   await variant.and(page.locator('[aria-current]')).locator('button:focus').waitFor();
 }
 

@@ -108,7 +108,7 @@ async function searchesEverySchedule(page) {
   assert.equal(found.found, 'true');
   const said = await page.locator('[data-role=search-result]').textContent();
   assert.match(said, /The search stopped at the first violation/);
-  assert.match(said, /Broken: .*Actions until it is violated: \d+/);
+  assert.match(said, /” is violated.*Actions until it is violated: \d+/);
   await page.locator('[data-role=search-play]').first().click();
   await page.locator('.check-row--bad').first().waitFor();
 }
@@ -132,6 +132,7 @@ export default {
     const lesson = await visits.visit(INSPECTING);
     const { page } = lesson;
     await page.getByRole('tab', { name: 'Tasks' }).click();
+    await lesson.unfoldList();
     await page.locator('[data-id=break-vote]').getByRole('button').first().click();
     await openSearch(lesson);
     await choose(page, 'effort', 1);
@@ -141,7 +142,7 @@ export default {
     const found = await searched(page);
     assert.equal(found.found, 'true');
     assert.equal(found.property, 'election-safety');
-    assert.match(await page.locator('.search__found').textContent(), /^Broken: Election Safety/i);
+    assert.match(await page.locator('.search__found').textContent(), /^“Election Safety” is violated/i);
     // Played from here, it comes to the violation.
     const before = await lesson.status();
     await lesson.context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -166,6 +167,7 @@ export default {
     const lesson = await visits.visit(INSPECTING);
     const { page } = lesson;
     await page.getByRole('tab', { name: 'Tasks' }).click();
+    await lesson.unfoldList();
     await page.locator('[data-id=break-log]').getByRole('button').first().click();
     // A pause that ends at once changes nothing, so no failure needs it. A crash might help the one that is found.
     await lesson.menu('node-1', 'Pause');
@@ -176,6 +178,7 @@ export default {
     assert.equal(found.found, 'true');
     await page.locator('[data-role=search-smallest]').click();
     await page.locator('.banner').waitFor({ state: 'attached' });
+    await lesson.lookInside();
     await page.locator('#tab-checks').click();
     await page.locator('.check-row--bad').first().waitFor();
   }),
@@ -198,16 +201,25 @@ export default {
   },
 
   async 'a planted bug is found at the first press from the settings that break it, or among every schedule within bounds'(visits) {
-    const lesson = await visits.visit({ ...INSPECTING, path: '#/lesson/raft?show=variant.commit-by-counting' });
+    const lesson = await visits.visit(INSPECTING);
     const { page } = lesson;
-    await openSearch(lesson);
-    assert.equal((await searched(page)).found, 'true');
-    const run = await page.locator('[data-role=search-run]').getAttribute('href');
-    await page.locator('[data-role=search-run]').click();
-    await page.locator('[data-role=search-run]').waitFor({ state: 'detached' });
-    await page.locator('#tab-checks').click();
-    await page.locator('.check-row--bad').first().waitFor();
+    await lesson.tab('Experiments').click();
+    await page.locator('.variant').first().waitFor();
+    assert.equal(await page.locator('.variant:visible').count(), 7, 'the correct protocol, and six variants');
+    await lesson.unfoldList();
+    const variant = page.locator('.variant[data-id=commit-by-counting]');
+    await variant.locator('summary').click();
+    await variant.getByRole('button', { name: 'Find a run that fails' }).click();
+    const found = variant.locator('[data-role=search-run]');
+    await found.waitFor({ timeout: 60_000 });
+    assert.deepEqual(await findings(page), []);
+    const run = await found.getAttribute('href');
+    await found.click();
+    await page.getByText('The search found this run').waitFor();
+    assert.equal(await page.locator('.inspector').count(), 0, 'the inspector would cover the explanation');
+    await page.locator('.climax').waitFor();
     await lesson.revisit(run);
+    await lesson.lookInside();
     await page.locator('#tab-checks').click();
     await page.locator('.check-row--bad').first().waitFor();
     await lesson.follow('#/lesson/raft?show=variant.revote-refused');

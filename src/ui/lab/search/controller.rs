@@ -122,6 +122,13 @@ impl Controller {
         }
     }
 
+    /// Takes back what was chosen in the form, except the effort.
+    pub fn choose_defaults(&mut self) {
+        let Self { property, is_every, is_from_here, disk_faults, budgets, .. } = Self::default();
+        (self.property, self.is_every, self.is_from_here) = (property, is_every, is_from_here);
+        (self.disk_faults, self.budgets) = (disk_faults, budgets);
+    }
+
     /// Whether a search for a broken variant begins in its known settings.
     pub fn is_afresh(&self) -> bool {
         !self.is_from_here && !self.is_every

@@ -11,7 +11,7 @@ use crate::sim::Micros;
 use crate::strings::LabStrings;
 use crate::ui::browser::classroom_url;
 use crate::ui::lab::background::{End, Explored, Way};
-use crate::ui::model::route::LessonRoute;
+use crate::ui::model::route::{FOUND, LessonRoute};
 use crate::ui::site::hand_in::run_address;
 use crate::ui::widgets::copy_button::CopyButton;
 use crate::ui::widgets::icons::Sign;
@@ -150,7 +150,7 @@ impl View<'_> {
     fn hash(&self, link: &str, overdue: Option<&String>) -> String {
         let route =
             LessonRoute { run: Some(link.to_owned()), overdue: overdue.cloned(), ..LessonRoute::start(self.lesson) };
-        route.hash()
+        route.hash_with(&format!("{FOUND}=1"))
     }
 
     /// The buttons that open a found run and copy its link.

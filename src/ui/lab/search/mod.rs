@@ -18,6 +18,7 @@ use controller::{Controller, Job};
 use form::form;
 use std::cell::RefCell;
 use std::rc::Rc;
+use yew::html::Scope;
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../../static/search.css");
@@ -34,6 +35,8 @@ pub struct Props {
     pub lesson: &'static str,
     /// The reader's language.
     pub lang: Lang,
+    /// Whether it searches the running variant at once, without the form.
+    pub is_for_variant: bool,
     /// Gives the run that is shown, as the value of `run=`.
     pub ask: Callback<(), Option<String>>,
     /// Is given the link of a run that should be taken up as a branch.
@@ -68,6 +71,9 @@ impl Component for Search {
             controller.borrow_mut().forget_others(&shown);
         }
         controller.borrow_mut().redraw = Some(ctx.link().callback(|()| Msg::Redraw));
+        if ctx.props().is_for_variant {
+            ctx.link().send_message(Msg::Start(Job::Hunt));
+        }
         Self { controller }
     }
 
@@ -75,7 +81,14 @@ impl Component for Search {
         match msg {
             Msg::Choose(choice) => self.controller.borrow_mut().choose(choice),
             Msg::Start(job) => {
-                let Props { lesson, lang, ask, .. } = ctx.props();
+                let Props { lesson, lang, ask, is_for_variant, .. } = ctx.props();
+                let mut controller = self.controller.borrow_mut();
+                // The inspector's panel and a variant's share the controller.
+                controller.redraw = Some(ctx.link().callback(|()| Msg::Redraw));
+                if *is_for_variant {
+                    controller.choose_defaults();
+                }
+                drop(controller);
                 controller::start(&self.controller, job, lesson, ask.emit(()), *lang);
             }
             Msg::Stop => self.controller.borrow_mut().halt(),
@@ -103,6 +116,17 @@ impl Component for Search {
         let mut properties = params.map_or_else(Vec::new, |params| (entry.properties)(&params));
         // A *sometimes* property can only be observed, never violated.
         properties.retain(|property| property.kind != Kind::Sometimes);
+        let outcome = html! {
+            <>{ progress(&controller, lang) }{ found::result(&controller, &properties, lesson, lang, &ctx.props().say) }</>
+        };
+        if ctx.props().is_for_variant {
+            return html! {
+                <div class="search" data-role="search" data-state={controller.state()}>
+                    <Sheet css={STYLE} />
+                    <section>{ outcome }{ stop_or_start(&controller, lang, ctx.link()) }</section>
+                </div>
+            };
+        }
         let has_history = (entry.keeps)();
         html! {
             <div class="search" data-role="search" data-state={controller.state()}>
@@ -111,8 +135,7 @@ impl Component for Search {
                     <h2>{ strings.search_title }</h2>
                     <p class="quiet">{ strings.search_note }</p>
                     { form(&controller, &properties, entry.has_disks, variant.is_some(), lang, ctx.link()) }
-                    { progress(&controller, lang) }
-                    { found::result(&controller, &properties, lesson, lang, &ctx.props().say) }
+                    { outcome }
                 </section>
                 if has_history {
                     { history::section(&controller, lang, ctx.link()) }
@@ -120,6 +143,15 @@ impl Component for Search {
             </div>
         }
     }
+}
+
+/// The button of a search without a form. It is gone once there is a result, since the same search finds the same.
+fn stop_or_start(controller: &Controller, lang: Lang, link: &Scope<Search>) -> Option<Html> {
+    let strings = LabStrings::of(lang);
+    let is_working = controller.job() == Some(Job::Hunt);
+    let onclick = link.callback(move |_| if is_working { Msg::Stop } else { Msg::Start(Job::Hunt) });
+    let name = if is_working { strings.search_stop } else { strings.search_start };
+    controller.report.is_none().then(|| html! { <p><button type="button" class="btn" {onclick}>{ name }</button></p> })
 }
 
 fn params_of(lesson: &str, link: &str) -> Option<Params> {

@@ -41,6 +41,7 @@ fn shared_run_banner(view: &View) -> Html {
     let strings = view.strings.actions();
     let text = match view.player.origin() {
         _ if view.snapshot.status.at_limit => strings.link_cut,
+        origin if origin.is_found() => strings.link_found,
         origin if origin.shared_moment().is_none() => strings.link_stored,
         origin if origin.note().is_none() => strings.link_shared,
         _ => strings.link_said,

@@ -1,4 +1,5 @@
-//! The addresses of challenges: `#/challenges`, `#/challenges/end`, and `#/challenges/LESSON/TASK` with optional links.
+//! The addresses of challenges: `#/challenges`, `#/challenges/end`, `#/challenges/LESSON`, and
+//! `#/challenges/LESSON/TASK` with optional links.
 
 use super::progress::Progress;
 use super::{Challenge, Patch, list};
@@ -55,7 +56,8 @@ pub fn parse<'a>(hash: &'a str, progress: &Progress) -> Asked<'a> {
             NEXT_CHALLENGE => list::unsolved(progress).map_or(Asked::End, |it| Asked::Challenge(it, Links::default())),
             END => Asked::End,
             "" => Asked::List,
-            _ => Asked::Unknown(id),
+            lesson => list::of_lesson(lesson, progress)
+                .map_or(Asked::Unknown(id), |it| Asked::Challenge(it, Links::default())),
         },
     }
 }

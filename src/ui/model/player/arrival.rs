@@ -11,7 +11,9 @@ use crate::lessons::{Opening, practice, stories};
 use crate::session::{Params, Session, asked_rule};
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::{MEASURE_TAB, Modes, PRACTICE_TAB, READING_TAB};
-use crate::ui::model::route::{CARD, LessonRoute, MEASURE, PRACTICE, READ, WATCH, asked, asked_story, asks_playground};
+use crate::ui::model::route::{
+    CARD, FOUND, LessonRoute, MEASURE, PRACTICE, READ, WATCH, asked, asked_story, asks_playground,
+};
 use crate::ui::model::stories::task_params;
 use crate::ui::model::walk::{place_of, walk_to};
 use std::rc::Rc;
@@ -77,7 +79,7 @@ impl LessonModel {
     pub fn arrive(&mut self, route: &LessonRoute, address: &str, is_restored: bool) {
         let player = &mut self.player;
         if !player.modes.shown().own {
-            player.origin = Origin::of(route, &player.run.borrow());
+            player.origin = Origin::of(route, asked(address, FOUND).is_some(), &player.run.borrow());
             // A run that was shared at a question opens with that question.
             player.questions.show(true);
         }
@@ -88,7 +90,8 @@ impl LessonModel {
             switching::apply_interruptions(player);
             playground::enter(player);
         } else if route.task.is_none() && !player.modes.is_autoplay() {
-            player.panels.show_inspector((player.platform.prefers_inspector)());
+            // The inspector would cover the explanation of a found run.
+            player.panels.show_inspector((player.platform.prefers_inspector)() && !player.origin.is_found());
         }
         if route.show.is_some() {
             player.request_all_prose();

@@ -24,6 +24,8 @@ pub struct Origin {
     deadline: Option<Deadline>,
     /// Whether a banner says that the run is somebody else's.
     has_banner: bool,
+    /// Whether the reader's own search has found it.
+    is_found: bool,
 }
 
 pub fn current_branch(run: &Session) -> usize {
@@ -32,8 +34,8 @@ pub fn current_branch(run: &Session) -> usize {
 
 impl Origin {
     /// Reads the metadata of somebody else's run, which has just been opened from `route`.
-    pub fn of(route: &LessonRoute, run: &Session) -> Self {
-        let mut origin = Self { has_banner: true, ..Self::default() };
+    pub fn of(route: &LessonRoute, is_found: bool, run: &Session) -> Self {
+        let mut origin = Self { has_banner: true, is_found, ..Self::default() };
         if route.run.is_some() {
             origin.note = route.said.as_deref().and_then(decoded);
             origin.shared_moment = Some((run.status().step, run.status().now));
@@ -52,6 +54,10 @@ impl Origin {
 
     pub fn shared_moment(&self) -> Option<(u32, Micros)> {
         self.shared_moment
+    }
+
+    pub fn is_found(&self) -> bool {
+        self.is_found
     }
 
     pub fn has_banner(&self) -> bool {

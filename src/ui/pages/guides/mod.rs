@@ -10,8 +10,9 @@ use crate::session::About;
 use crate::strings::{LabStrings, Strings};
 use crate::ui::browser::chunks;
 use crate::ui::browser::prose::{Prose, prose_text};
+use crate::ui::browser::site_url;
 use crate::ui::column::reading::quizzes;
-use crate::ui::model::route::{LessonRoute, Page};
+use crate::ui::model::route::{LessonRoute, Page, lessons_challenge_hash};
 use crate::ui::site::tile::Tile;
 use yew::prelude::*;
 
@@ -52,6 +53,7 @@ pub fn Guide(props: &Props) -> Html {
                 <p class="quiet" role="status">{ strings.words_coming }</p>
             }
             <p><a href={address(&LessonRoute::start(lesson))}>{ lab.guide_lesson }</a></p>
+            { try_first(lesson, lang) }
             { part("teach") }
             { runs(lesson, prose, "task.", lab.guide_tasks, lab.guide_solution) }
             { runs(lesson, prose, "mistake.", strings.more().mistakes, strings.more().show_run) }
@@ -64,6 +66,19 @@ pub fn Guide(props: &Props) -> Html {
             { part("sources") }
         </>
     }
+}
+
+/// Suggests the lesson's challenge, if it has one.
+fn try_first(lesson: &str, lang: Lang) -> Option<Html> {
+    let lab = LabStrings::of(lang);
+    let address = site_url::site() + &lessons_challenge_hash(lesson)?;
+    Some(html! {
+        <section data-role="try-first">
+            <h2>{ lab.guide_challenge_title }</h2>
+            <p>{ lab.guide_challenge_note }</p>
+            <p><a href={address}>{ lab.guide_challenge }</a></p>
+        </section>
+    })
 }
 
 /// Every lesson's guide.

@@ -73,3 +73,9 @@ pub fn number(challenge: &Challenge) -> usize {
 pub fn unsolved(progress: &Progress) -> Option<&'static Challenge> {
     all().find(|challenge| progress.is_repair_due() || !challenge.is_solved(progress))
 }
+
+/// A lesson's first challenge that is not solved, or else its first.
+pub fn of_lesson(lesson: &str, progress: &Progress) -> Option<&'static Challenge> {
+    let own = || all().filter(|challenge| challenge.lesson == lesson);
+    own().find(|challenge| !challenge.is_solved(progress)).or_else(|| own().next())
+}

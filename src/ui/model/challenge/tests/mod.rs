@@ -415,3 +415,19 @@ fn a_repair_has_a_button_of_its_own_where_a_tool_can_cause_several_faults() {
     let buttons = played(system, "crash M1").buttons(Lang::En);
     assert!(buttons.iter().all(|it| it.offers.iter().all(|offer| offer.what.is_repair == (it.label == "Restart M1"))));
 }
+
+#[test]
+fn a_lesson_leads_to_its_first_unsolved_challenge_if_it_has_any() {
+    use super::address::{Asked, parse};
+    use crate::ui::model::route::lessons_challenge_hash;
+    let opened =
+        |lesson: &str, progress: &str| match parse(&lessons_challenge_hash(lesson)?, &Progress(progress.into())) {
+            Asked::Challenge(challenge, _) => Some(challenge.id()),
+            _ => panic!("{lesson} offers a challenge that it does not have"),
+        };
+    for about in crate::lessons::abouts() {
+        assert_eq!(opened(about.id, ""), list::all().find(|it| it.lesson == about.id).map(Challenge::id));
+    }
+    assert_eq!(opened("retry", "retry/charged-twice=2").unwrap(), "retry/failed-but-charged");
+    assert_eq!(opened("paxos", "paxos/break-quorums=3").unwrap(), "paxos/break-quorums");
+}
