@@ -1,5 +1,6 @@
 // Answers presses on a pre-rendered page until the app replaces it. On the home page, dropping the reply plays frames
-// that the build has recorded from the real run (`recording.mjs`). Any other control waits, and is pressed in the app.
+// that the build has recorded from the real run (`recording.mjs`). Any other control waits, and is pressed in the app,
+// and what was typed into the search is typed again.
 (() => {
   const DROP = '[data-role="hero-button"]';
   const DROPS = ".hero__lose, .glimpse :is(.message, .link)";
@@ -14,6 +15,9 @@
   let shownMs;
   /** The control that has the focus. @type {string | undefined} */
   let focused;
+  /** The search field of the pre-rendered page, once something is typed into it. @type {HTMLInputElement | undefined} */
+  let typedInto;
+  let isSubmitted = false;
 
   /** @param {string} selector */
   const find = (selector) => document.querySelector(selector);
@@ -48,8 +52,8 @@
 
   function play() {
     shownMs = 0;
-    // The recording comes after the picture.
-    if (document.readyState === "loading") return document.addEventListener("readystatechange", play, { once: true });
+    // The recording comes after the picture, and is whole once something follows it.
+    if (!find("#recording + *")) return void requestAnimationFrame(() => find("#boot") && play());
     /** @type {import("./recording.mjs").Recording} */
     const { frameMs, lastClass, selectors, frames } = JSON.parse(find("#recording")?.textContent ?? "");
     const [figure, parts] = [find(".glimpse"), selectors.map(find)];
@@ -82,9 +86,20 @@
     requestAnimationFrame(onFrame);
   }
 
+  /** @param {HTMLInputElement} early */
+  function typeAgain({ value, selectionStart, selectionEnd }) {
+    const field = find('[data-role="topic"]');
+    if (!(field instanceof HTMLInputElement)) return;
+    field.value = value;
+    field.setSelectionRange(selectionStart, selectionEnd);
+    field.dispatchEvent(new InputEvent("input", { bubbles: true }));
+    if (isSubmitted) field.form?.requestSubmit();
+  }
+
   /** Repeats in the app what was done on the pre-rendered page. */
   async function handOver() {
     if (focused) focus(focused);
+    if (typedInto) typeAgain(typedInto);
     const drop = find(DROP);
     if (shownMs !== undefined && drop) {
       // `Hero` reads this, and goes on from the same moment.
@@ -114,11 +129,25 @@
     control.setAttribute("aria-busy", "true");
     pressed.add(nameOf(control));
   });
+  addEventListener("input", ({ target }) => {
+    if (!(target instanceof HTMLInputElement) || !target.closest("#boot")) return;
+    typedInto = target;
+    isSubmitted = false;
+  });
+  addEventListener("submit", (event) => {
+    if (!find("#boot")) return;
+    event.preventDefault();
+    isSubmitted = true;
+  });
   addEventListener("focusin", ({ target }) => {
     focused = target instanceof Element && target.matches("#boot [data-role]") ? nameOf(target) : undefined;
   });
   // The app opens another page then, which was not pressed.
-  addEventListener("hashchange", () => find("#boot") && pressed.clear());
+  addEventListener("hashchange", () => {
+    if (!find("#boot")) return;
+    pressed.clear();
+    isSubmitted = false;
+  });
 
   let body = document.body;
   new MutationObserver((_, observer) => {

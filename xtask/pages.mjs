@@ -59,7 +59,7 @@ async function inLanguage(lang) {
     description: document.querySelector('.hero__more').textContent,
     minutes: '',
   }));
-  await keep(page, 'home', lang, { ...home, isPressable: true, after: `<script type="application/json" id="recording">${recording}</script>` });
+  await keep(page, 'home', lang, { ...home, isPressable: true, recording: `<script type="application/json" id="recording">${recording}</script>` });
   await page.goto(`${site.address}#/${challenge}`);
   await page.reload();
   await page.waitForSelector('.challenge .stage svg');
@@ -166,7 +166,8 @@ async function keep(page, name, lang, about) {
   const tall = await page.$eval('.stage svg', (stage) => stage.outerHTML);
   await resize(page, SCREEN);
   const shown = await page.evaluate(asPicture, [await page.evaluate(inOrder, tall), about.isPressable]);
-  const body = (about.before ?? '') + shown + (about.after ?? '');
+  // The recording follows the first screen, so that a press is answered before the map has been parsed.
+  const body = (about.before ?? '') + (about.recording ? shown.replace('<form ', (form) => about.recording + form) : shown);
   const lines = [about.title, about.heading ?? about.title, about.description, about.minutes, body];
   await writeFile(join(out, `${name}.${lang}.html`), lines.join('\n'));
   await resize(page, CARD);

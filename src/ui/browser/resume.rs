@@ -2,7 +2,7 @@
 //! history entry, so a newly opened lesson starts from the beginning.
 //!
 //! An `entry` is the id of such a history entry. The browser tab's session storage holds, for each entry, the run, the
-//! task that was begun and the scroll position in *Reading*. It also names the one entry that is in presenter mode.
+//! task that was begun, the scroll position in *Reading*, and the home page's search. It also names the one entry that is in presenter mode.
 
 use crate::ui::model::modes::SavedOwner;
 use crate::ui::model::run::RunCell;
@@ -123,6 +123,34 @@ pub(in crate::ui) fn set_task(entry: &str, task: Option<&str>) {
 
 pub(in crate::ui) fn task(entry: &str) -> Option<String> {
     storage()?.get_item(&task_key(entry)).ok()?
+}
+
+fn search_key(entry: &str) -> String {
+    format!("netsplit.search.{entry}")
+}
+
+/// A search of the home page, one of whose results was opened.
+#[derive(Clone, PartialEq)]
+pub(in crate::ui) struct OpenedResult {
+    pub query: String,
+    pub address: String,
+}
+
+/// Notes the result by which the reader leaves the current entry.
+pub(in crate::ui) fn set_opened_result(result: &OpenedResult) {
+    if let Some((entry, storage)) = entry().zip(storage()) {
+        // If storage fails, Back just leads to the top of the page.
+        let _ = storage.set_item(&search_key(&entry), &format!("{} {}", result.address, result.query));
+    }
+}
+
+/// The result by which the reader last left the current entry. It is returned once.
+pub(in crate::ui) fn take_opened_result() -> Option<OpenedResult> {
+    let (key, storage) = (search_key(&entry()?), storage()?);
+    let stored = storage.get_item(&key).ok()??;
+    storage.remove_item(&key).ok()?;
+    let (address, query) = stored.split_once(' ')?;
+    Some(OpenedResult { query: query.to_owned(), address: address.to_owned() })
 }
 
 /// Whether a run was kept for this entry of the history.

@@ -234,6 +234,11 @@ pub(in crate::ui) fn asks_playground(hash: &str) -> bool {
     asked(hash, "play").is_some_and(|on| on != "0")
 }
 
+/// Whether it asks for the playground's side without the safeguard: `#/lesson/retry?play=unprotected`.
+pub(in crate::ui) fn asks_unprotected(hash: &str) -> bool {
+    asked(hash, "play") == Some("unprotected")
+}
+
 impl LessonRoute {
     /// The start of a lesson.
     pub fn start(id: &str) -> Self {

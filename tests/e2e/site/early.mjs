@@ -49,7 +49,7 @@ export default {
     assert.match(await page.innerText('.challenge__score'), /\b2 moves/);
   },
 
-  async 'the app goes on from the middle of the recording, and without a press from the waiting reply'(visits) {
+  async 'the app goes on from the middle of the recording, without a press from the waiting reply, and with what was typed'(visits) {
     const page = await prerendered(visits, { ...LAPTOP, path: '' });
     // The recording gets no frames but those of `fastForward`.
     await page.evaluate(() => {
@@ -70,6 +70,14 @@ export default {
     const untouched = await prerendered(visits, { ...LAPTOP, path: '' });
     await start(untouched);
     assert.equal(await caption(untouched).innerText(), 'Click the reply to drop it.');
+
+    const typing = await prerendered(visits, { ...LAPTOP, path: '' });
+    await typing.getByRole('searchbox').click();
+    await typing.keyboard.type('charged tw');
+    await start(typing);
+    await typing.keyboard.type('ice');
+    assert.equal(await typing.getByRole('searchbox').inputValue(), 'charged twice');
+    await typing.locator('[data-role=hits] li:first-child', { hasText: 'The customer was charged twice' }).waitFor();
   },
 
   async 'with the keyboard and reduced motion the result shows at once, the focus stays, and Repair it waits for the app'(visits) {

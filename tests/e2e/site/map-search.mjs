@@ -57,7 +57,10 @@ export default {
       await passage.waitFor();
       assert.ok(Math.abs((await passage.boundingBox()).y) < PHONE.height / 4, `${query} is at the top`);
       await page.goBack();
-      await page.locator('[data-role=hits] mark', { hasText: marked }).first().waitFor();
+      const opened = page.locator('[data-role=hits] a:focus', { hasText: marked });
+      await opened.waitFor();
+      const { y, height } = await opened.boundingBox();
+      assert.ok(y >= 0 && y + height <= PHONE.height, `Back shows the result for ${query}`);
     }
     await field.fill('rolling back the failed node');
     await page.locator('[data-role=hits] li', { hasText: /Misconception: .Rolling back/ }).waitFor();
@@ -79,7 +82,7 @@ export default {
     await page.getByRole('button', { name: 'The customer got two e-mails' }).click();
     await page.locator('[data-role=hits] li:first-child', { hasText: 'Give the provider a key' }).getByRole('link').click();
     await page.getByRole('button', { name: 'Order, and crash the app' }).click();
-    await page.getByText('no e-mail for m1').first().waitFor();
+    await page.locator('[data-role=shown-side][data-place="1"]', { hasText: 'no e-mail for m1' }).waitFor();
   },
 
   async 'a text that does not come is not taken for one without the word'(visits) {

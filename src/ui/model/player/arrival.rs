@@ -12,7 +12,7 @@ use crate::session::{Params, Session, asked_rule};
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::{MEASURE_TAB, Modes, PRACTICE_TAB, READING_TAB};
 use crate::ui::model::route::{
-    CARD, FOUND, LessonRoute, MEASURE, PRACTICE, READ, WATCH, asked, asked_story, asks_playground,
+    CARD, FOUND, LessonRoute, MEASURE, PRACTICE, READ, WATCH, asked, asked_story, asks_playground, asks_unprotected,
 };
 use crate::ui::model::stories::task_params;
 use crate::ui::model::walk::{place_of, walk_to};
@@ -105,6 +105,10 @@ impl LessonModel {
         }
         if is_restored {
             return;
+        }
+        if asks_unprotected(address) && !route.brings_run() {
+            player.refresh();
+            playground::show_side(player, playground::WITHOUT_SAFEGUARD);
         }
         if route.show.is_some() && asked(address, WATCH).is_some() && !(player.platform.prefers_reduced_motion)() {
             return self.command(Command::ReplaySharedRun);

@@ -87,10 +87,13 @@ fn a_symptom_or_a_products_name_finds_a_run_with_its_answer() {
         ("Is R + W > N enough?", "lesson/quorum-replication?show=mistake.strong&watch=1"),
         ("What if my lock expires mid-job?", "lesson/locks?"),
         ("five etcd nodes in two data centres", "what-if/raft-sites"),
-        ("Why did our queue send e-mails twice?", "lesson/message-log?story=outbox&play=1"),
+        ("Why did our queue send e-mails twice?", "lesson/message-log?story=outbox&play=unprotected"),
         ("How do I save to Postgres and publish to Kafka?", "lesson/message-log?show=variant.no-outbox&watch=1"),
-        ("Why does a user see the old profile after saving?", "lesson/consistency?story=levels&play=1"),
-        ("What happens to writes when a shard moves and its leader crashes?", "lesson/shards?story=move&play=1"),
+        ("Why does a user see the old profile after saving?", "lesson/consistency?story=levels&play=unprotected"),
+        (
+            "What happens to writes when a shard moves and its leader crashes?",
+            "lesson/shards?story=move&play=unprotected",
+        ),
         ("Calls take 80 ms, sometimes 400. Are 300 ms and two retries right?", "what-if/retry"),
         ("SQS visibility timeout", "lesson/message-log?"),
         ("删掉的数据又回来了", "lesson/quorum-replication?show=mistake.deleted-is-gone&watch=1"),
@@ -101,14 +104,58 @@ fn a_symptom_or_a_products_name_finds_a_run_with_its_answer() {
     }
 }
 
-#[test]
-fn most_questions_from_public_forums_lead_to_their_lesson() {
-    let rows = include_str!("questions.txt").lines().filter(|line| !line.starts_with('#'));
-    let place = |(lesson, query)| search(query).iter().position(|it| it.topic.about.id == lesson);
-    let places = Vec::from_iter(rows.map(|row| place(row.split_once(" | ").unwrap())));
+/// Of some queries, the percentages whose lesson comes first, and among the first three.
+#[derive(Debug)]
+struct Score {
+    first: usize,
+    within_three: usize,
+}
+
+/// A row has a lesson, or several with commas between, and a query.
+fn score(rows: &[&str]) -> Score {
+    let place = |(lessons, query): (&str, &str)| {
+        search(query).iter().position(|it| lessons.split(',').any(|lesson| lesson == it.topic.about.id))
+    };
+    let places = Vec::from_iter(rows.iter().map(|row| place(row.split_once(" | ").unwrap())));
+    println!("{places:?}");
     let percent_within = |count| 100 * places.iter().flatten().filter(|place| **place < count).count() / places.len();
-    assert_eq!(places.len(), 60);
-    assert!(percent_within(1) >= 80 && percent_within(3) >= 90, "{places:?}");
+    Score { first: percent_within(1), within_three: percent_within(3) }
+}
+
+fn rows(file: &str) -> Vec<&str> {
+    file.lines().filter(|line| !line.starts_with('#')).collect()
+}
+
+#[test]
+fn most_questions_from_public_forums_lead_to_their_lesson_also_those_that_tuned_nothing() {
+    let rows = rows(include_str!("questions.txt"));
+    assert_eq!(rows.len(), 60);
+    let scores = [&rows[..30], &rows[30..]].map(score);
+    assert!(scores.iter().all(|it| it.first >= 80 && it.within_three >= 90), "{scores:?}");
+}
+
+#[test]
+fn most_incidents_in_an_engineers_words_lead_to_their_lesson() {
+    let rows = rows(include_str!("incidents.txt"));
+    assert_eq!(rows.len(), 64);
+    let score = score(&rows);
+    assert!(score.first >= 80 && score.within_three >= 90, "{score:?}");
+}
+
+#[test]
+fn the_words_of_incident_reports_find_their_symptom() {
+    assert_first(&[
+        ("下游超时，重试把服务打挂了", "retry?story=storm"),
+        ("p99 spiked after deploy and never came back down even though traffic is normal", "retry?story=storm"),
+        ("db cpu hits 100% every time the redis key expires", "/cache"),
+        ("we lost writes after the postgres failover", "primary-backup"),
+        ("cron job ran twice on two hosts", "/locks"),
+        ("one shard is way hotter than the others", "consistent-hashing"),
+        ("一台机器变慢拖垮了整个集群", "load-balancing"),
+        ("两个节点都认为自己是主", "primary-backup"),
+        ("duplicate orders", "retry?story=lost"),
+        ("webhook fired twice", "/retry"),
+    ]);
 }
 
 #[test]

@@ -4,6 +4,8 @@ use super::topics::{self, TOPICS_SLOT};
 use crate::i18n::Lang;
 use crate::strings::HomeStrings;
 use crate::ui::browser::chunks::{Chunk, use_chunks};
+use crate::ui::browser::focus::{find, focus};
+use crate::ui::browser::resume::{self, OpenedResult};
 use std::cell::RefCell;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
@@ -23,7 +25,11 @@ pub struct Props {
 #[component]
 pub fn Search(props: &Props) -> Html {
     let (lang, strings) = (props.lang, HomeStrings::of(props.lang));
-    let query = use_state(|| LAST_QUERY.with_borrow(String::clone));
+    let returns_from = use_mut_ref(resume::take_opened_result);
+    let query = use_state(|| match &*returns_from.borrow() {
+        Some(result) => result.query.clone(),
+        None => LAST_QUERY.with_borrow(String::clone),
+    });
     // Enter may come before the text has been searched, and then waits for the first result.
     let (form, is_submitted) = (use_node_ref(), use_state_eq(|| false));
     let ask = {
@@ -36,7 +42,7 @@ pub fn Search(props: &Props) -> Html {
     };
     let typed = ask.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let example = |text: &'static str| {
-        html! { <button type="button" class="btn" onclick={ask.reform(move |_| text.to_owned())}>{ text }</button> }
+        html! { <button type="button" class="btn" data-role="example" onclick={ask.reform(move |_| text.to_owned())}>{ text }</button> }
     };
     let submitted = {
         let is_submitted = is_submitted.setter();
@@ -48,6 +54,9 @@ pub fn Search(props: &Props) -> Html {
     {
         let form = form.clone();
         use_effect(move || {
+            if returns_from.borrow().as_ref().is_some_and(|result| come_back_to(&result.address)) {
+                returns_from.take();
+            }
             let first = || form.cast::<Element>()?.query_selector("[data-role=hits]:not([aria-busy]) a").ok()?;
             if *is_submitted && let Some(first) = first() {
                 is_submitted.set(false);
@@ -59,6 +68,15 @@ pub fn Search(props: &Props) -> Html {
     let (has_had_focus, status) = (use_state_eq(|| false), use_state(String::new));
     let is_asked = !query.trim().is_empty();
     let loading = use_chunks(if *has_had_focus || is_asked { &[Chunk::Topics] } else { &[] });
+    let opened = {
+        let query = (*query).clone();
+        move |event: MouseEvent| {
+            let link = event.target_dyn_into::<Element>().and_then(|it| it.closest("[data-role=hits] a").ok()?);
+            if let Some(address) = link.and_then(|link| link.get_attribute("href")) {
+                resume::set_opened_result(&OpenedResult { query: query.clone(), address });
+            }
+        }
+    };
     let results = || {
         let on_status = status.setter();
         let on_status = Callback::from(move |status| on_status.set(status));
@@ -69,11 +87,11 @@ pub fn Search(props: &Props) -> Html {
         None => (*has_had_focus || is_asked).then(results).flatten(),
     };
     html! {
-        <form ref={form} class="topics" role="search" onsubmit={submitted}>
+        <form ref={form} class="topics" role="search" onsubmit={submitted} onclick={opened}>
             <div class="topics__ask">
                 <label>
                     <strong>{ strings.search }</strong>
-                    <input type="search" placeholder={strings.search_example} value={(*query).clone()} oninput={typed}
+                    <input type="search" data-role="topic" placeholder={strings.search_example} value={(*query).clone()} oninput={typed}
                         onfocus={move |_| has_had_focus.set(true)} maxlength="100" autocomplete="off" autocapitalize="off"
                         spellcheck="false" enterkeyhint="go" />
                 </label>
@@ -83,4 +101,12 @@ pub fn Search(props: &Props) -> Html {
             { results.unwrap_or_default() }
         </form>
     }
+}
+
+/// Scrolls to the results, and focuses the one with this address. Returns false while they are not listed.
+fn come_back_to(address: &str) -> bool {
+    let Some(form) = find(".topics:has([data-role=hits])") else { return false };
+    form.scroll_into_view();
+    find(&format!("[data-role=hits] a[href=\"{address}\"]")).inspect(focus);
+    true
 }

@@ -3,7 +3,9 @@
 use super::Page;
 use crate::lessons::abouts;
 use crate::ui::model::challenge::list;
-use crate::ui::model::route::{Route, asked_story, challenge_hash};
+use crate::ui::model::command::Command;
+use crate::ui::model::player::playground::{ClickerStep, next_clicker_step};
+use crate::ui::model::route::{Route, asked_story, asks_unprotected, challenge_hash};
 use crate::what_if::listing::LISTED;
 use netsplit_press::symptoms::symptoms;
 
@@ -50,4 +52,37 @@ fn an_address_without_a_run_is_noticed() {
     ] {
         assert!(!opens_run("raft", address), "{address}");
     }
+}
+
+#[test]
+fn a_symptom_that_opens_the_unprotected_side_comes_to_its_harm_by_the_suggestions_alone() {
+    let (mut count, mut harmless) = (0, Vec::new());
+    for about in abouts() {
+        let file = std::fs::read_to_string(format!("lessons/{}/symptoms.txt", about.id)).unwrap();
+        for symptom in symptoms(&file).unwrap().into_iter().filter(|it| asks_unprotected(it.address)) {
+            count += 1;
+            if !shows_harm(symptom.address) {
+                harmless.push(symptom.address.to_owned());
+            }
+        }
+    }
+    assert_eq!(harmless, [""; 0]);
+    assert!(count >= 40, "{count}");
+    assert!(!shows_harm("#/lesson/retry?story=lost&play=1"));
+}
+
+/// Whether the side that an address opens ends worse than the other, after its suggestions.
+fn shows_harm(address: &str) -> bool {
+    let mut page = Page::open(address);
+    let side = page.player().explanation.playground().expect(address).side;
+    while let Some(ClickerStep::Suggestion(_) | ClickerStep::Outcome(_)) = next_clicker_step(page.player()) {
+        page.command(Command::Continue);
+        while page.player().is_animating() {
+            page.command(Command::Continue);
+        }
+        while !page.model.player.compute_explanation() {}
+        page.model.player.refresh();
+    }
+    let outcomes = page.player().explanation.playground().and_then(|it| it.outcomes.clone()).expect(address);
+    outcomes[side].is_good != Some(true) && outcomes[side].words != outcomes[1 - side].words
 }
