@@ -66,7 +66,7 @@ fn breaches(path: &str, text: &str) -> Vec<Breach> {
 }
 
 /// Generated folders, which are skipped.
-const GENERATED: [&str; 5] = ["target", "dist", "node_modules", "test-results", ".git"];
+const GENERATED: [&str; 6] = ["target", "dist", "dist-dev", "node_modules", "test-results", ".git"];
 /// Lock files, which are skipped.
 const LOCKS: [&str; 2] = ["Cargo.lock", "package-lock.json"];
 

@@ -5,7 +5,7 @@ import js from '@eslint/js';
 import globals from 'globals';
 
 const EXEMPT = readFileSync(new URL('exempt.txt', import.meta.url), 'utf8').trim().split(/\r?\n/);
-const GENERATED = ['**/target/', '**/node_modules/', 'dist/', '.tools/', 'test-results/'];
+const GENERATED = ['**/target/', '**/node_modules/', 'dist/', 'dist-dev/', '.tools/', 'test-results/'];
 
 export default [
   { ignores: [...GENERATED, ...EXEMPT] },

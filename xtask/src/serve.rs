@@ -13,8 +13,8 @@ use crate::run;
 use crate::setup;
 use crate::tree::Tree;
 
-/// Not `dist/`, so that serving a debug build never overwrites the deployable output of `build`.
-const DIST: &str = "target/xtask/served";
+/// The page in the folder that `Trunk.toml` names.
+const PAGE: &str = "dist-dev/index.html";
 
 /// How often to look whether trunk serves yet.
 const POLL: Duration = Duration::from_millis(200);
@@ -29,18 +29,16 @@ pub fn serve(tree: &Tree, port: u16, release: bool) -> Result<(), String> {
         "The site",
         "trunk builds and serves it; the first build compiles all it depends on (about 5 minutes on two cores)",
     );
-    let dist = tree.path(DIST);
-    std::fs::create_dir_all(&dist).map_err(|error| format!("cannot make {DIST}: {error}"))?;
     let started = SystemTime::now();
     let mut trunk = tree.command("trunk");
-    trunk.args(["serve", "--port", &port.to_string(), "--dist"]).arg(&dist);
+    trunk.args(["serve", "--port", &port.to_string()]);
     if release {
         trunk.arg("--release");
     }
     let mut child = run::start(&mut trunk)?;
     let served = wait_until_served(&mut child, port);
     if served {
-        run::tell(&format!("\n{}\n", greeting(port, is_newer(&dist.join("index.html"), started))));
+        run::tell(&format!("\n{}\n", greeting(port, is_newer(&tree.path(PAGE), started))));
     }
     let status = child.wait().map_err(|error| format!("trunk was lost: {error}"))?;
     match status.success() {

@@ -70,6 +70,8 @@ macro_rules! releases {
 
 pub const ALL: [&Tool; 6] = [&TRUNK, &WASM_BINDGEN, &BINDGEN_ALONE, &SPLITTER, &BINARYEN, &NODE];
 
+/// Trunk 0.22 is accepted, but not installed: conda-forge has no build of it, and a machine that cannot reach GitHub
+/// would have to compile it.
 pub const TRUNK: Tool = Tool {
     name: "trunk",
     version: "0.21.14",
