@@ -14,7 +14,7 @@ pub mod presenter;
 mod signs;
 pub mod slides;
 pub mod stage;
-mod strip;
+pub mod strip;
 pub mod warnings;
 
 use super::LessonPage;

@@ -15,7 +15,7 @@ use crate::ui::lesson_page::driver::{Driver, Msg};
 use crate::ui::lesson_page::remote::Remote;
 use crate::ui::lesson_page::views::presenter::{STYLE, icon_button};
 use crate::ui::lesson_page::views::slides::slide;
-use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage, warnings};
+use crate::ui::lesson_page::views::{View, dock, inspector, layout, play_panel, stage, strip, warnings};
 use crate::ui::model::command::Command;
 use crate::ui::model::modes::Modes;
 use crate::ui::model::my_story::{Moment, Phase, Position, Story, leads_to};

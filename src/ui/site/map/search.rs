@@ -68,15 +68,6 @@ pub fn Search(props: &Props) -> Html {
     let (has_had_focus, status) = (use_state_eq(|| false), use_state(String::new));
     let is_asked = !query.trim().is_empty();
     let loading = use_chunks(if *has_had_focus || is_asked { &[Chunk::Topics] } else { &[] });
-    let opened = {
-        let query = (*query).clone();
-        move |event: MouseEvent| {
-            let link = event.target_dyn_into::<Element>().and_then(|it| it.closest("[data-role=hits] a").ok()?);
-            if let Some(address) = link.and_then(|link| link.get_attribute("href")) {
-                resume::set_opened_result(&OpenedResult { query: query.clone(), address });
-            }
-        }
-    };
     let results = || {
         let on_status = status.setter();
         let on_status = Callback::from(move |status| on_status.set(status));
@@ -87,7 +78,7 @@ pub fn Search(props: &Props) -> Html {
         None => (*has_had_focus || is_asked).then(results).flatten(),
     };
     html! {
-        <form ref={form} class="topics" role="search" onsubmit={submitted} onclick={opened}>
+        <form ref={form} class="topics" role="search" onsubmit={submitted} onclick={note_opened_result((*query).clone())}>
             <div class="topics__ask">
                 <label>
                     <strong>{ strings.search }</strong>
@@ -100,6 +91,16 @@ pub fn Search(props: &Props) -> Html {
             <p class="quiet" role="status">{ &*status }</p>
             { results.unwrap_or_default() }
         </form>
+    }
+}
+
+/// A click handler that notes which result is opened, so that Back can return to it.
+fn note_opened_result(query: String) -> impl Fn(MouseEvent) {
+    move |event| {
+        let link = event.target_dyn_into::<Element>().and_then(|it| it.closest("[data-role=hits] a").ok()?);
+        if let Some(address) = link.and_then(|link| link.get_attribute("href")) {
+            resume::set_opened_result(&OpenedResult { query: query.clone(), address });
+        }
     }
 }
 

@@ -68,7 +68,12 @@ const LAST_ANSWER: Round = Round {
             PlateRows::of_clients("C"),
         ],
     ),
-    tools: &[ASK_FOR_7, Tool::new(("Ask for 12²", "计算 12²"), "request C compute 12"), CRASH],
+    tools: &[
+        ASK_FOR_7,
+        Tool::new(("Ask for 12²", "计算 12²"), "request C compute 12"),
+        CRASH,
+        Tool::crash(("Crash the voter", "让表决器崩溃"), "V"),
+    ],
     best_moves: 4,
     system: ("No module is wrong now. The voter does this:", "现在所有模块都算得对。表决器这样做："),
     hints: [

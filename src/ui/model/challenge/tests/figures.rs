@@ -29,9 +29,9 @@ fn an_addition_on_a_crashed_replica_is_lost_only_without_the_fix() {
 }
 
 #[test]
-fn a_fair_share_is_that_of_the_servers_in_use() {
+fn a_fair_share_is_that_of_the_servers_that_the_balancer_trusts() {
     let line = line("captured", "crash S1, go");
-    assert!(line.starts_with("[5 in use, fair share 20 % | "), "{line}");
+    assert!(line.starts_with("[5 trusted, fair share 20 % | "), "{line}");
 }
 
 #[test]

@@ -369,7 +369,8 @@ fn addresses_lead_to_the_list_a_challenge_or_a_message() {
         ("#/challenges/retry/storm%E3%80%82", "storm None"),
         ("#/challenges/retry/storm?run=2.x&lang=zh", "storm Some(\"2.x\")"),
         ("#/challenges/retry/stor", "unknown retry/stor"),
-        ("#/challenges/retry", "unknown retry"),
+        ("#/challenges/retry", "failed-but-charged None"),
+        ("#/challenges/tracing", "unknown tracing"),
     ] {
         assert_eq!(asked(hash), expected, "{hash}");
     }
