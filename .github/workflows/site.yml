@@ -63,6 +63,7 @@ jobs:
       - run: cargo xtask build --public-url "$PAGES_URL/"
         env:
           PAGES_URL: ${{ steps.pages.outputs.base_url }}
+          NETSPLIT_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
@@ -87,6 +88,8 @@ jobs:
       - name: Name the Chrome that the runner's chromedriver fits
         run: echo "CHROME=$(command -v google-chrome)" >> "$GITHUB_ENV"
       - run: cargo xtask package
+        env:
+          NETSPLIT_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - name: Check that the executable needs no newer glibc than docs/hosting.md says
         run: |
           stated=$(grep -om1 'glibc [0-9]*\.[0-9]*' docs/hosting.md | cut -d' ' -f2)

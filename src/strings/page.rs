@@ -27,6 +27,7 @@ tables! {
     broken: "Broken on purpose", "故意出错";
     compare: "Side by side", "并排比较";
     history_check: "History check", "历史检查";
+    about: "About Netsplit", "关于 Netsplit";
     course: "The course", "课程";
     minutes: "{0} min", "{0} 分钟";
 

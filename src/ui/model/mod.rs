@@ -51,6 +51,8 @@ pub(crate) mod reading;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(super) mod renumbering;
 #[cfg(any(test, target_arch = "wasm32"))]
+pub(crate) mod report;
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod requests;
 pub mod route;
 #[cfg(any(test, target_arch = "wasm32"))]

@@ -47,12 +47,14 @@ pub enum Page {
     Compare,
     /// A recorded history is checked: `#/history`.
     History,
+    /// Who made the site, and under which licences: `#/about`.
+    About,
 }
 
 impl Page {
     /// Every page, in the order in which the bar has them.
-    pub const ALL: [Self; 7] =
-        [Self::Broken, Self::Compare, Self::History, Self::Tasks, Self::Course, Self::Teach, Self::Guide];
+    pub const ALL: [Self; 8] =
+        [Self::Broken, Self::Compare, Self::History, Self::Tasks, Self::Course, Self::Teach, Self::Guide, Self::About];
 
     /// Its name in addresses.
     pub const fn name(self) -> &'static str {
@@ -64,6 +66,7 @@ impl Page {
             Self::Broken => "broken",
             Self::Compare => "compare",
             Self::History => "history",
+            Self::About => "about",
         }
     }
 
@@ -421,7 +424,7 @@ mod tests {
             "#/tasks/raft",
             "#/course/raft",
             "#/taskss",
-            "#/about",
+            "#/about/us",
             "#/a/b",
         ] {
             assert_eq!(Route::parse(hash), Route::NotFound, "{hash}");

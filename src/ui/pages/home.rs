@@ -11,10 +11,10 @@ use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::browser::storage::use_other_tabs;
-use crate::ui::model::route::{DESIGN, LessonRoute, NEXT_CHALLENGE, PRACTICE, challenge_hash};
+use crate::ui::model::route::{DESIGN, LessonRoute, NEXT_CHALLENGE, PRACTICE, Page, challenge_hash};
 use crate::ui::model::story_progress::StoryProgress;
 use crate::ui::site::challenge_progress;
-use crate::ui::site::map::{FAMOUS_ADDRESS, LessonMap, MAP_ADDRESS, Search, lesson_tile};
+use crate::ui::site::map::{FAMOUS_ADDRESS, LessonMap, MAP_ADDRESS, Search, lesson_tile, page_link};
 use crate::ui::site::offline::KeepOffline;
 use crate::ui::site::progress::solved_before;
 use crate::ui::site::shell::Shell;
@@ -74,7 +74,7 @@ fn Content(&Props { lang }: &Props) -> Html {
             <Deferred><Search {lang} />{ featured(&progress, lang) }{ other_ways(lang) }</Deferred>
             <Deferred><LessonMap {lang} {progress} /></Deferred>
             <Deferred>{ other_pages(lang) }</Deferred>
-            <KeepOffline />
+            <div class="home__foot"><KeepOffline />{ page_link(Strings::of(lang), Page::About, "") }</div>
         </>
     }
 }

@@ -34,7 +34,7 @@ impl Props {
         let only_lesson = match self.page {
             // The list of guides needs no lesson's code, and a comparison loads its lessons itself.
             Page::Guide if detail.is_empty() => Some(""),
-            Page::Compare | Page::History => Some(""),
+            Page::Compare | Page::History | Page::About => Some(""),
             Page::Guide | Page::Broken => chunks::known_id(detail),
             Page::Tasks | Page::Teach | Page::Course => None,
         };

@@ -1,6 +1,7 @@
 //! The non-lesson pages: homework, a teacher's course and guides, and the broken variants. Their CSS loads with them,
 //! so that it does not delay a first visit.
 
+mod about;
 mod broken_variants;
 pub(super) mod challenges;
 pub(super) mod class;
@@ -73,6 +74,7 @@ fn render_page(page: Page, detail: &str, lang: Lang) -> Html {
         },
         Page::Compare => html! { <compare::ComparePage {lang} detail={detail.to_owned()} /> },
         Page::History => html! { <history::HistoryPage {lang} /> },
+        Page::About => about::about(lang),
         Page::Broken => {
             let (lesson, variant) = detail.split_once('/').unwrap_or((detail, ""));
             let variant = variant.to_owned();

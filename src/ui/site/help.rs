@@ -1,10 +1,12 @@
 //! Help: where the controls are, keyboard shortcuts, and a legend of the shapes on the stage.
 
 use super::manual::manual_link;
-use super::map::page_links;
+use super::map::{page_link, page_links};
+use super::report::RELEASE;
 use crate::i18n::{Lang, Text};
 use crate::strings::{MoreStrings, PlayStrings, Strings};
 use crate::ui::browser::settings::{Prefs, Settings};
+use crate::ui::model::route::Page;
 use crate::ui::widgets::dialog::Dialog;
 use yew::prelude::*;
 
@@ -55,8 +57,8 @@ pub fn help_dialog(prefs: &Prefs, on_close: &Callback<()>) -> Html {
             </section>
             { keys(prefs) }
             { shapes(prefs.lang()) }
-            <p>{ page_links(strings) }</p>
-            <p class="quiet" data-role="release" translate="no">{ concat!("Netsplit ", env!("CARGO_PKG_VERSION")) }</p>
+            <p>{ page_links(strings) }{ page_link(strings, Page::About, "") }</p>
+            <p class="quiet" data-role="release" translate="no">{ RELEASE }</p>
         </Dialog>
     }
 }

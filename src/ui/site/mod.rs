@@ -13,6 +13,7 @@ pub(super) mod practice_progress;
 pub mod progress;
 pub mod qr_code;
 pub(super) mod quiz_progress;
+pub(in crate::ui) mod report;
 pub mod share;
 pub(super) mod shell;
 pub(super) mod story_progress;

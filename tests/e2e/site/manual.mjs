@@ -1,4 +1,4 @@
-// The site's links into the manual. Press's own tests follow the links within it.
+// The site's links into the manual, *About*, and *Report a mistake*. Press's own tests follow the links within it.
 
 import assert from 'node:assert/strict';
 import { findings } from './access.mjs';
@@ -35,7 +35,35 @@ async function followAll(page, tag, screen) {
   assert.deepEqual(await findings(page), []);
 }
 
+/** *Report a mistake* copies a link that opens the same run, and *About* says who wrote the lessons. */
+async function reportsMistake(visits) {
+  const lesson = await visits.visit({ ...PHONE, path: '#/lesson/retry?story=lost&card=lost-reply' });
+  const { page, context } = lesson;
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  const report = async () => {
+    await (await lesson.unfold('menu')).getByRole('button', { name: 'Report a mistake' }).click();
+    await page.getByText('A report with a link to this run is copied').waitFor();
+    assert.deepEqual(await findings(page), []);
+    return page.evaluate(() => navigator.clipboard.readText());
+  };
+  const [{ digest }, card] = [await lesson.status(), await page.innerText('.story__step h2')];
+  const lines = (await report()).split('\n');
+  assert.match(lines.at(-4), /^Netsplit \d/);
+  assert.deepEqual(lines.slice(-3, -1), ['Retry', `Card: ${card}`]);
+  await lesson.revisit(new URL(lines.at(-1)).hash);
+  assert.equal((await lesson.status()).digest, digest);
+  await lesson.follow('#/challenges/retry/charged-twice');
+  await page.locator('[data-role=tool]').first().click();
+  await page.waitForURL(/run=/);
+  assert.match(await report(), /#\/challenges\/retry\/charged-twice\?run=\S+$/);
+  await lesson.follow('#/');
+  await page.getByRole('link', { name: 'About Netsplit' }).click();
+  await page.getByText('Language models wrote the program and the lessons').waitFor();
+}
+
 export default {
+  'a mistake is reported with a link to its run, and About says who wrote the lessons': reportsMistake,
+
   async 'each link leads to its section, in English on a phone, and in Chinese and the dark theme'(visits) {
     const page = await teacher(visits, 'l=retry&v=1', LAPTOP);
     const editor = page.url();

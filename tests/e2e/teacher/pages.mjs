@@ -9,7 +9,7 @@ import { solve } from '../support/classroom.mjs';
 import { netsplit } from '../support/cli.mjs';
 import { AT_START, PHONE } from '../support/browser.mjs';
 import { tagged } from '../runner/tags.mjs';
-const PAGES = ['#/tasks', '#/teach', '#/teach?l=retry&v=1', '#/teach/courses', '#/teach/quizzes', '#/teach/grade', '#/course?l=raft:two-terms;retry&v=1', '#/guide', '#/guide/raft', '#/broken/raft', '#/compare/pre-vote', '#/history'];
+const PAGES = ['#/tasks', '#/about', '#/teach', '#/teach?l=retry&v=1', '#/teach/courses', '#/teach/quizzes', '#/teach/grade', '#/course?l=raft:two-terms;retry&v=1', '#/guide', '#/guide/raft', '#/broken/raft', '#/compare/pre-vote', '#/history'];
 const BESIDE = ['#/?lessons', '#/challenges', '#/design', '#/what-if', '#/teach'];
 const COURSE = 'l=retry;raft:two-terms:vote-not-persisted&title=Week%203&lang=en&v=1';
 

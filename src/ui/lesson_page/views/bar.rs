@@ -2,12 +2,16 @@
 
 use super::{View, dock};
 use crate::strings::PlayStrings;
-use crate::ui::browser::chunks::known_id;
-use crate::ui::browser::site_url::packed_course;
+use crate::ui::browser::chunks::{Chunk, known_id};
+use crate::ui::browser::site_url::{self, packed_course};
 use crate::ui::column::tabs;
 use crate::ui::column::tracks::tracks_row_in;
 use crate::ui::model::command::Command;
-use crate::ui::model::modes::{PRACTICE_TAB, READING_TAB};
+use crate::ui::model::modes::{PRACTICE_TAB, READING_TAB, STORY_TAB, hides_stage};
+use crate::ui::model::player::cards;
+use crate::ui::model::report::Place;
+use crate::ui::model::route::LessonRoute;
+use crate::ui::site::report::ReportButton;
 use crate::ui::stage::transport::transport_more;
 use crate::ui::widgets::icons::{Sign, icon};
 use yew::prelude::*;
@@ -34,7 +38,7 @@ pub fn picker(view: &View) -> Option<Html> {
 pub fn menu(view: &View) -> Html {
     let View { player, strings, .. } = view;
     if player.modes().tab() == PRACTICE_TAB {
-        return Html::default();
+        return report_button(view);
     }
     let checkbox = |class: &'static str, checked: bool, label: &'static str, set: fn(bool) -> Command| {
         let onchange = view.on.command.reform(move |_| set(!checked));
@@ -55,8 +59,26 @@ pub fn menu(view: &View) -> Html {
             { transport_more(strings, dock::speeds(view), &view.on.command) }
             { checkbox("story__ask", player.questions().are_enabled(), strings.actions().predict_ask, Command::SetAskQuestions) }
             { checkbox("story__stops", player.stops_at_violations(), strings.actions().violation_stop, Command::SetStopAtViolations) }
+            { report_button(view) }
         </>
     }
+}
+
+fn report_button(view: &View) -> Html {
+    let (lang, title, link) = (view.lang, view.lesson_title(), view.queries.link.clone());
+    let lesson = view.player.run().borrow().about().id;
+    // These tabs hide the run. Practice has its question in the address.
+    let shows_run = !hides_stage(view.player.modes().tab());
+    let section = cards::section(view.player).filter(|_| view.player.modes().tab() == STORY_TAB);
+    let card = section.zip(view.player.prose()).map(|(section, prose)| prose.title(&section));
+    let place = Callback::from(move |()| {
+        let hash = match link.emit(()).filter(|_| shows_run) {
+            Some(run) => LessonRoute { run: Some(run), ..LessonRoute::start(lesson) }.hash(),
+            None => site_url::asked(),
+        };
+        Place { title: title.to_owned(), run: site_url::site() + &hash, card: card.as_ref().map(ToString::to_string) }
+    });
+    html! { <ReportButton {lang} {place} needs={Chunk::Links} /> }
 }
 
 /// `None` if the run is not a lesson's, if the tab *Reading* hides it, or in a SCORM package (no story storage).

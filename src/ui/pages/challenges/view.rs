@@ -8,13 +8,16 @@ use crate::scene::{Point, decimal};
 use crate::session::short;
 use crate::sim::NodeId;
 use crate::ui::browser::settings::Prefs;
+use crate::ui::browser::site_url;
 use crate::ui::model::challenge::attempt::{HORIZON, Refusal};
 use crate::ui::model::challenge::picture::on_stage;
 use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::terms;
 use crate::ui::model::challenge::{Class, Words, in_lang, list};
+use crate::ui::model::report::Place;
 use crate::ui::model::route::{CHALLENGES, LessonRoute, challenge_hash};
 use crate::ui::site::bar::{language_button, theme_button};
+use crate::ui::site::report::ReportButton;
 use crate::ui::stage::terms::Named;
 use crate::ui::stage::{Pick, Stage};
 use crate::ui::widgets::dropdown::Dropdown;
@@ -87,6 +90,12 @@ impl Controller {
 
     fn bar(&self, ctx: &Context<Self>, prefs: &Prefs) -> Html {
         let (lang, challenge, system) = (prefs.lang(), self.attempt.system.challenge, self.attempt.system);
+        // The address always has the run.
+        let place = Callback::from(move |()| Place {
+            title: in_lang(challenge.title, lang).to_owned(),
+            run: site_url::site() + &site_url::asked(),
+            card: None,
+        });
         html! {
             <header class="bar challenge__bar">
                 <nav class="bar__nav" aria-label={prefs.strings().bar}>
@@ -109,6 +118,7 @@ impl Controller {
                             { icon(Sign::Play) }<span>{ lang.pick("Watch the sender's run", "看发起者的运行") }</span>
                         </button>
                     }
+                    <ReportButton {lang} {place} />
                     { language_button(prefs, "language") }
                     <span data-stays="">{ theme_button(prefs) }</span>
                 </Dropdown>

@@ -127,6 +127,7 @@ pub const fn page_name(strings: &Strings, page: Page) -> &'static str {
         Page::Broken => strings.broken,
         Page::Compare => strings.compare,
         Page::History => strings.history_check,
+        Page::About => strings.about,
     }
 }
 
