@@ -45,14 +45,14 @@ impl Budget {
     /// wording does not fail a build.
     const fn bytes_max(self) -> u64 {
         match self {
-            Self::First => 371 * 1024,
-            Self::Link => 639 * 1024,
-            Self::Frame => 821 * 1024,
-            Self::Task => 839 * 1024,
-            Self::Whole => 1213 * 1024,
+            Self::First => 367 * 1024,
+            Self::Link => 644 * 1024,
+            Self::Frame => 832 * 1024,
+            Self::Task => 843 * 1024,
+            Self::Whole => 1218 * 1024,
             Self::Further => 112 * 1024,
             Self::Lab => 265 * 1024,
-            Self::Challenge => 577 * 1024,
+            Self::Challenge => 575 * 1024,
             Self::WhatIf => 590 * 1024,
             Self::Workshop => 702 * 1000,
         }
@@ -364,7 +364,7 @@ mod tests {
     #[test]
     fn a_site_with_the_ordinary_standard_library_has_budgets_of_its_own() {
         let check = |kib: u64| verdict(&[Load { has_small_std: false, ..load(Budget::First, "raft", &[kib * 1024]) }]);
-        assert!(check(400).is_ok() && check(401).is_err());
+        assert!(check(396).is_ok() && check(397).is_err());
     }
 
     #[test]

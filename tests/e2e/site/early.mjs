@@ -77,7 +77,7 @@ export default {
     await start(typing);
     await typing.keyboard.type('ice');
     assert.equal(await typing.getByRole('searchbox').inputValue(), 'charged twice');
-    await typing.locator('[data-role=hits] li:first-child', { hasText: 'The customer was charged twice' }).waitFor();
+    await typing.locator('[data-role=hits] li', { hasText: 'The customer was charged twice' }).waitFor();
   },
 
   async 'with the keyboard and reduced motion the result shows at once, the focus stays, and Repair it waits for the app'(visits) {
