@@ -433,7 +433,7 @@ async fn a_name_is_typed_and_is_no_shortcut() {
     assert!(app.all("dialog").is_empty());
     press(&app.root, "?").await;
     let links: Vec<String> = app.all("dialog p a:not([data-role=manual])").iter().map(href).collect();
-    assert_eq!(links, crate::common::beside::PAGES, "help leads to them");
+    assert_eq!(links, [&crate::common::beside::PAGES[..], &["#/about"]].concat(), "help leads to them");
 }
 
 // Grading

@@ -283,7 +283,7 @@ async fn help_leads_to_them() {
     let app = Mounted::<App>::with(()).await;
     press(&app.root, "?").await;
     let links: Vec<String> = app.all("dialog p a:not([data-role=manual])").iter().map(href).collect();
-    assert_eq!(links, crate::common::beside::PAGES);
+    assert_eq!(links, [&crate::common::beside::PAGES[..], &["#/about"]].concat());
 }
 
 #[wasm_bindgen_test]
@@ -323,7 +323,13 @@ async fn a_guide_has_notes_solutions_mistakes_variants_and_sources() {
         let guide = page(Page::Guide, id).await;
         assert!(guide.text("h1").contains(entry.about.title.get(Lang::En)), "{id}");
         assert!(!guide.named(EN.more().print).has_attribute("disabled"));
-        let headings: Vec<String> = guide.all("h2").iter().map(text).collect();
+        let mut headings: Vec<String> = guide.all("h2").iter().map(text).collect();
+        if let Some(challenge) = guide.all("[data-role=try-first] a").first() {
+            assert!(href(challenge).ends_with(&format!("#/challenges/{id}")));
+            assert_eq!(headings.remove(0), "Before you explain: let them try");
+        } else {
+            assert!(!["retry", "raft", "paxos"].contains(&id), "{id} has a challenge");
+        }
         let prose = Prose(crate::common::words::of(id, Lang::En));
         let title = |part: &str| prose.get(part).expect("every lesson has it").0.to_owned();
         assert_eq!(headings[0], title("teach"));

@@ -3,7 +3,6 @@
 use crate::i18n::{Lang, Text, fill};
 use crate::strings::Strings;
 use crate::ui::browser::site_url;
-use crate::ui::site::manual::manual_link;
 use crate::ui::site::report::{RELEASE, repository};
 use crate::ui::widgets::copy_button::CopyButton;
 use yew::prelude::*;
@@ -73,7 +72,6 @@ pub fn about(lang: Lang) -> Html {
                 <p lang="en" translate="no" data-role="citation">{ &citation }</p>
                 <p class="beside__row"><CopyButton label={strings.more().copy} text={citation.clone()} {lang} /></p>
             </section>
-            <p>{ manual_link("learning.html", lang.pick("Manual", "使用手册"), lang) }</p>
         </>
     }
 }
