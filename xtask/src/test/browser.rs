@@ -17,7 +17,7 @@ use crate::{bundle, hook, run};
 const RUNNER: &str = "wasm-bindgen-test-runner";
 const WEBKIT_TESTS: &str = "tests/e2e/webkit.mjs";
 /// Clippy's build for wasm is only used for the tests. Optimising it would take longer than they run, and the names of
-/// its functions are most of what the runner would have to process.
+/// its functions are most of what the runner would have to process. A brief run has them in its stack traces.
 const CLIPPY_PROFILE: [&str; 2] =
     ["--config=profile.dev.opt-level=0", "--config=profile.dev.package.netsplit.strip=true"];
 
