@@ -15,6 +15,7 @@ mod size;
 mod skips;
 mod source;
 mod storage;
+mod styles;
 mod terms;
 mod test_programs;
 mod text;
@@ -50,6 +51,9 @@ fn breaches(path: &str, text: &str) -> Vec<Breach> {
     }
     if pictures::is_picture(path) {
         all.extend(pictures::breaches(path, text));
+    }
+    if path.ends_with(".css") {
+        all.extend(styles::breaches(path, text));
     }
     if path.ends_with(".rs") {
         let source = Source::new(path, text);
