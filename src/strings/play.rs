@@ -26,7 +26,7 @@ tables! {
     all_in_flight: "The whole list ({0})", "完整列表（{0}）";
     none_in_flight: "No message is in flight.", "没有在途的消息。";
     only_periodic: "Only routine messages, such as heartbeats, are in flight.", "在途的只有心跳之类的例行消息。";
-    state: "State", "状态";
+    state: "Values", "各项值";
 
     // The tab
     free_play: "Free play", "自由操作";

@@ -153,7 +153,7 @@ pub fn note(note: &Note, world: Option<&World<Ch>>, lang: Lang) -> NoteRow {
             rank: Minor, text: ("proposes ring {epoch}, made of {}", "提议由 {} 组成环 {epoch}", labels(nodes)),
             timeline_mark: Role,
             history_label: ("proposal", "提议"),
-            begins_state: ("prepares ring {epoch}", "准备环 {epoch}"),
+            begins_state: ("prepares a new ring", "准备新的环"),
             tint: Tint(7),
         }
         Commits(Members { epoch, nodes }) => {

@@ -35,7 +35,7 @@ pub fn short_reply(reply: Reply, lang: Lang) -> String {
         Reply::Paid => say("paid", "已支付"),
         Reply::TooLittle => say("too little", "余额不足"),
         Reply::Conflict => say("conflict", "冲突"),
-        Reply::Accepted => say("accepted", "已受理"),
+        Reply::Accepted => say("move accepted", "迁移已受理"),
     } }
 }
 

@@ -127,7 +127,7 @@ pub fn facts(world: &World<Retry>, (id, slot): (NodeId, &Slot<Retry>), lang: Lan
         }
         OPERATOR => {
             let count = slot.disk.log.len().to_string();
-            vec![Fact::words("reports", lang.pick("reports", "报告"), count).on_disk()]
+            vec![Fact::words("reports", lang.pick("problems", "问题"), count).on_disk()]
         }
         _ => match slot.node.as_ref().and_then(Node::client) {
             Some(client) if is_burst => vec![burst::client(client, lang)],

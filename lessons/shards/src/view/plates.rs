@@ -116,7 +116,7 @@ fn end_of_log(disk: &Disk, group: Group, lang: Lang) -> Piece {
     let before = last.saturating_sub(ENTRIES_MAX);
     let cell = |index| {
         let entry = log.get(index)?.command;
-        let mut label = entry.map_or_else(|| say!(lang, "blank", "空条目"), |entry| entry_label(entry, lang));
+        let mut label = entry.map_or_else(|| say!(lang, "empty entry", "空条目"), |entry| entry_label(entry, lang));
         let is_change = entry.is_some_and(|it| !matches!(it.op, Op::Request { action: Action::Read, .. }));
         let is_idle = is_change && disk.was_idle(index);
         if is_idle {
@@ -135,7 +135,7 @@ fn entry_label(Entry { account, op }: Entry, lang: Lang) -> String {
         Op::Request { action: Action::Deposit(amount), .. } => say("deposit {amount}", "存入 {amount}"),
         Op::Request { action: Action::Transfer { amount, .. }, .. } => say("begin {amount}", "开始转 {amount}"),
         Op::Request { action: Action::Move(_), .. } => say("freeze {account:?}", "冻结 {account:?}"),
-        Op::Install(_) => say("install {account:?}", "安装 {account:?}"),
+        Op::Install(_) => say("receive {account:?}", "接收 {account:?}"),
         Op::Installed { .. } => say("delete {account:?}", "删除 {account:?}"),
         Op::Prepare { amount, .. } => say("prepare {amount}", "准备 {amount}"),
         Op::Vote { is_yes: true, .. } => say("decide: yes", "决定：提交"),
