@@ -23,6 +23,8 @@ pub const PAGE_PROFILE: [&str; 2] = ["--config", ".cargo/page.toml"];
 const WORKSHOP_STATE: &str = "workshop-state.txt";
 /// In cargo's folder: why the workshop's first build failed. Otherwise every edit would try to install Node again.
 const WORKSHOP_FAILURE: &str = "xtask/workshop-failure.txt";
+/// The variable that keeps the names of functions, for stack traces. They are two thirds of the page's size.
+const KEEPS_NAMES: &str = "NETSPLIT_NAMES";
 /// A page has this only under `trunk serve`, in the script that reloads it.
 const RELOAD_SOCKET: &str = ".well-known/trunk/ws";
 
@@ -108,7 +110,7 @@ fn compile_and_bind(tree: &Tree, is_release: bool) -> Result<(PathBuf, String), 
     run::stream(cargo.args(arguments).args(PAGE_PROFILE))?;
     let wasm = tree.compiled(&format!("{TARGET}/{profile}/{PAGE}.wasm"));
     let made = wasm.metadata().and_then(|file| Ok((file.modified()?, file.len())));
-    let stem = format!("{PAGE}-{}", hashed(&made.map_err(|error| io_error(&wasm, &error))?));
+    let stem = format!("{PAGE}-{}", hashed(&(made.map_err(|error| io_error(&wasm, &error))?, keeps_names())));
     let cache = tree.compiled(&format!("xtask/bound-{profile}"));
     let folder = cache.join(&stem);
     if !folder.exists() {
@@ -121,9 +123,16 @@ fn compile_and_bind(tree: &Tree, is_release: bool) -> Result<(PathBuf, String), 
     Ok((folder, stem))
 }
 
+fn keeps_names() -> bool {
+    env::var_os(KEEPS_NAMES).is_some()
+}
+
 fn run_bindgen(tree: &Tree, wasm: &Path, folder: &Path, stem: &str, is_release: bool) -> Result<(), String> {
     let mut bindgen = tree.command("wasm-bindgen");
     bindgen.args(["--target", "web", "--no-typescript", "--out-name", stem]);
+    if !keeps_names() {
+        bindgen.args(["--remove-name-section", "--no-demangle"]);
+    }
     run::stream(bindgen.arg("--out-dir").arg(folder).arg(wasm))?;
     if is_release {
         setup::ready(tree, &[Need::Npm, Need::Binaryen])?;

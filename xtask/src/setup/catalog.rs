@@ -179,7 +179,8 @@ pub const SPLITTER: Tool = Tool {
     }),
 };
 
-/// Where it cannot be had, the package of npm stands in, which takes five times as long.
+/// Where it cannot be had, the package of npm stands in, which takes five times as long. Both stay at 132 until the
+/// checksums of a later release's archives are recorded here, since the size budgets must hold with either.
 pub const BINARYEN: Tool = Tool {
     name: "binaryen",
     version: "132",
