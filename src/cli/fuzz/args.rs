@@ -26,11 +26,12 @@ pub(in crate::cli) struct FuzzArgs {
     #[arg(long, conflicts_with = "disk_faults")]
     pub late_messages: bool,
     /// Keep some faults for ever: those that the lesson claims to survive. Each request of a healthy client must still
-    /// be served, and each promise of progress kept.
+    /// be served, and whatever the lesson says will eventually happen must happen.
     #[arg(long, conflicts_with_all = ["disk_faults", "late_messages"])]
     pub lasting_faults: bool,
-    /// After each seed's usual run, go on from saved worlds, and aim faults at events. This finds violations that need
-    /// several rare events. With `--minimise`, it also searches for a shorter run.
+    /// After each seed's usual run, go back to states that it passed, and add faults at the moment of an event, such as a
+    /// vote. This finds violations that need several rare events.
+    /// With `--minimise`, it also searches for a shorter run.
     #[arg(long, conflicts_with_all = ["lasting_faults", "late_messages"])]
     pub guided: bool,
     /// Shrink the failing run, and print it as a script: fewer acts, fewer nodes, an earlier
