@@ -113,7 +113,7 @@ fn read_with_shared(folder: &Path, shared: &Path) -> Result<Source, String> {
     Ok(render_files(&files))
 }
 
-/// Collects the source files in a folder and the folders in it, without tests.
+/// Collects the source files in a folder and the folders in it, without tests and the code of old editions.
 fn collect(folder: &Path, prefix: &str, files: &mut Vec<File>) -> Result<(), String> {
     let at = |error: std::io::Error| format!("{}: {error}", folder.display());
     let mut paths: Vec<PathBuf> = Vec::new();
@@ -123,7 +123,7 @@ fn collect(folder: &Path, prefix: &str, files: &mut Vec<File>) -> Result<(), Str
     paths.sort();
     for path in paths {
         let name = path.file_stem().and_then(|name| name.to_str());
-        let Some(name) = name.filter(|name| *name != "tests") else {
+        let Some(name) = name.filter(|name| !["tests", "old"].contains(name)) else {
             continue;
         };
         let name = format!("{prefix}{name}");

@@ -28,17 +28,19 @@ fn tokens(source: &str) -> Vec<Token<'_>> {
 }
 
 /// The source as HTML, with a class for each keyword (`k`), comment (`c`), string (`s`), number (`n`),
-/// type or lifetime (`t`), and call of a function or macro (`f`).
+/// type or lifetime (`t`), call of a function or macro (`f`), and name from the module `old` (`o`).
 pub fn highlighted(source: &str) -> String {
     let tokens = tokens(source);
     let mut html = String::with_capacity(source.len() * 2);
     for (index, token) in tokens.iter().enumerate() {
         let next = tokens.get(index + 1).map(|token| token.kind);
-        match class(token, next) {
+        // The second case is `old` itself, before its two colons.
+        let is_old = [index, index + 3].iter().any(|end| tokens.get(..*end).is_some_and(|it| is_within("old", it)));
+        match if is_old { Some('o') } else { class(token, next) } {
             Some(class) => {
                 let text = escaped(token.text);
                 // The page finds the places that a variant changes by its name.
-                let name = match is_variant(&tokens[..index]) {
+                let name = match is_within("Variant", &tokens[..index]) {
                     true => format!(" data-variant=\"{text}\""),
                     false => String::new(),
                 };
@@ -50,12 +52,12 @@ pub fn highlighted(source: &str) -> String {
     html
 }
 
-/// Whether the next token is named by `Variant::`.
-fn is_variant(before: &[Token]) -> bool {
+/// Whether the next token follows `path::`.
+fn is_within(path: &str, before: &[Token]) -> bool {
     let [.., name, first, second] = before else {
         return false;
     };
-    name.text == "Variant" && first.text == ":" && second.text == ":"
+    name.text == path && first.text == ":" && second.text == ":"
 }
 
 fn class(token: &Token, next: Option<TokenKind>) -> Option<char> {

@@ -56,6 +56,8 @@ tables! {
     code_name: "The source of the protocol, as it was compiled", "协议的源代码（与编译时相同）";
     code_lit: "The last step ran {0} because: {1}", "上一步运行了 {0}，原因：{1}";
     code_unlit: "The last step ran no handler.", "上一步没有运行任何处理函数。";
+    code_old: "You can skip the shaded names that begin with old::. They keep corrected faults, so that old links still replay.",
+        "带底纹、以 old:: 开头的名字可以跳过。它们保留着已修正的错误，以便旧链接仍能重放。";
     code_rule: "What your rule changes:", "你搭的规则改动了：";
     code_go: "Show it", "定位";
     code_coming: "Loading the source…", "正在加载源代码……";

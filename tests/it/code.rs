@@ -76,6 +76,7 @@ fn what_a_token_is_shows() {
         "has(Variant::Late)",
         "<i class=\"f\">has</i>(<i class=\"t\">Variant</i>::<i class=\"t\" data-variant=\"Late\">Late</i>)",
     );
+    check("old::X, old", "<i class=\"o\">old</i>::<i class=\"o\">X</i>, old");
     check("'c' 'a", "<i class=\"s\">'c'</i> <i class=\"t\">'a</i>");
 }
 

@@ -12,6 +12,8 @@ use yew::prelude::*;
 
 /// The class of the highlighted function.
 const HIGHLIGHT_CLASS: &str = "code__fn--lit";
+/// How the source marks a name that concerns only old editions.
+const OLD_NAME: &str = "<i class=\"o\">";
 
 /// The properties of [`CodePanel`].
 #[derive(Properties, PartialEq)]
@@ -79,6 +81,9 @@ pub fn CodePanel(props: &Props) -> Html {
         <div class="code">
             { last_handler(strings, props.handler.as_ref(), &pane) }
             { rule_line_buttons(strings, &props.lines, &pane) }
+            if html.contains(OLD_NAME) {
+                <p class="quiet code__told">{ strings.more().code_old }</p>
+            }
             <div ref={pane} class="code__pane" tabindex="0" role="region" lang="en" translate="no"
                 aria-label={strings.more().code_name}>
                 { Html::from_html_unchecked(html) }

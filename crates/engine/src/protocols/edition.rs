@@ -19,4 +19,22 @@ impl Edition {
     pub const fn is_before(self, number: u8) -> bool {
         self.0 < number
     }
+
+    /// Whether it still has this fault.
+    pub const fn has(self, fault: OldFault) -> bool {
+        self.is_before(fault.corrected_in)
+    }
+}
+
+/// A fault that a protocol had before a correction. The constants are in its module `old`, which the tab *Code* leaves out.
+#[derive(Copy, Clone)]
+pub struct OldFault {
+    corrected_in: u8,
+}
+
+impl OldFault {
+    /// A fault of the editions before the one with this number.
+    pub const fn before(corrected_in: u8) -> Self {
+        Self { corrected_in }
+    }
 }

@@ -7,4 +7,4 @@ pub mod register;
 pub mod served;
 pub mod variants;
 
-pub use edition::Edition;
+pub use edition::{Edition, OldFault};

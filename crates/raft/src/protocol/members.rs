@@ -16,7 +16,7 @@
 //!
 //! [Ongaro 2015]: https://groups.google.com/g/raft-dev/c/t4xj6dJTP6E
 
-use super::{BATCH_MAX, Command, Content, Disk, Index, Key, Log, Raft, Role, Server, Variant};
+use super::{BATCH_MAX, Command, Content, Disk, Index, Key, Log, Raft, Role, Server, Variant, old};
 use engine::sim::{Cx, NodeId};
 
 /// The register that records whether the first server is a member; the other servers' registers
@@ -129,7 +129,7 @@ impl<C: Content> Raft<C> {
         };
         let lacking = server.commit_index.saturating_sub(*known);
         let keeps_pace = server.answered.contains(&spare) && lacking <= BATCH_MAX as Index;
-        lacking == 0 || keeps_pace && !self.edition.is_first()
+        lacking == 0 || keeps_pace && !self.edition.has(old::SPARE_MUST_LACK_NOTHING)
     }
 
     /// A removed leader steps down once its removal is committed (thesis section 4.2.2), and its

@@ -84,6 +84,7 @@ pub mod figures;
 mod log;
 mod members;
 mod message;
+mod old;
 mod reads;
 mod replication;
 mod snapshots;
@@ -240,9 +241,7 @@ pub struct Raft<C = Command> {
     pub snapshot_after: u64,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// Edition 1 acts as [`Variant::OldRoundCounted`] does. In it, a spare can also join only if it lacks no committed
-    /// entry, and a leader that is the only member still waits for a reply. In editions 1 and 2, a repeated read waits
-    /// for a new round of heartbeats.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
     /// Only names the type of the commands.
     pub content: PhantomData<C>,

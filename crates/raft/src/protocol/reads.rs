@@ -11,7 +11,7 @@
 //! after a restart. This is the only place where safety depends on clocks: none may run 1.25 times
 //! as fast as another.
 
-use super::{Content, Disk, Index, Key, Message, Note, Raft, Reply, Server, Variant};
+use super::{Content, Disk, Index, Key, Message, Note, Raft, Reply, Server, Variant, old};
 use engine::sim::{Cx, Micros, NodeId, sort_few};
 
 /// How a leader answers reads.
@@ -144,7 +144,7 @@ impl<C: Content> Raft<C> {
         }
         // A repeat must not wait for a new round: the next repeat might always come before that is answered.
         let is_repeat = server.rounds.waiting.iter().any(|other| other.client == client && other.sequence >= sequence);
-        if is_repeat && !self.edition.is_before(3) {
+        if is_repeat && !self.edition.has(old::REPEATED_READ_WAITS) {
             return;
         }
         // The client may have given up on an earlier read.

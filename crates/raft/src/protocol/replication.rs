@@ -2,7 +2,7 @@
 
 use super::{
     AppendEntries, AppendEntriesReply, AppendResult, Change, Command, Content, Disk, Entry, Index, Log, Message, Note,
-    Raft, Reads, Role, Server, Timer, Variant,
+    Raft, Reads, Role, Server, Timer, Variant, old,
 };
 use engine::protocols::register::Applied;
 use engine::sim::{Cx, NodeId};
@@ -23,7 +23,7 @@ impl<C: Content> Raft<C> {
         }
         cx.arm(Timer::Heartbeat, self.heartbeat_interval());
         // The only member is a majority by itself, and may never get a reply.
-        if !self.edition.is_first() && self.is_majority(&disk.log, |id| id == cx.me()) {
+        if !self.edition.has(old::LONE_LEADER_WAITS) && self.is_majority(&disk.log, |id| id == cx.me()) {
             self.advance_commit_index(server, disk, cx);
             self.answer_reads(server, disk, cx);
         }
@@ -232,7 +232,7 @@ impl<C: Content> Raft<C> {
         // This refusal has our term, but it answers a message of an earlier one, whose rounds had the same numbers.
         if reply.result == AppendResult::StaleTerm
             && !self.variants.has(Variant::OldRoundCounted)
-            && !self.edition.is_first()
+            && !self.edition.has(old::OLD_ROUND_COUNTED)
         {
             return;
         }

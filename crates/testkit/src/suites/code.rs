@@ -47,9 +47,21 @@ fn assert_rules_use_its_names(entry: &Tested, source: &str) {
     }
 }
 
+/// Asserts that the tab shows today's algorithm: no function has two lines about editions, and each old fault is named.
+fn assert_editions_keep_out(id: &str, html: &str) {
+    for function in html.split("<details class=\"code__fn\"").skip(1) {
+        let text = super::teaching::plain(function.split("</details>").next().unwrap_or_default());
+        let lines = text.lines().filter(|line| line.contains("edition") || line.contains("old::"));
+        assert!(lines.count() <= 1 && !text.contains("edition.is_"), "{id}: {text}");
+    }
+}
+
 pub fn every_handler_that_a_lesson_names_is_in_its_source(entry: &Tested) {
     let (id, source) = (entry.about.id, entry.source());
     assert_rules_use_its_names(entry, &super::teaching::plain(&source.html));
+    if super::released::is_released(entry) {
+        assert_editions_keep_out(id, &source.html);
+    }
     let handlers = handlers(entry);
     assert!(handlers.len() >= 3, "{id}: {handlers:?}");
     let function = |handler| source.function(handler).unwrap_or_else(|| panic!("{id}: no function `{handler}`"));

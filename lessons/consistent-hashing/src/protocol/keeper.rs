@@ -6,7 +6,7 @@
 //! proposes a `pending` ring with the next epoch. It commits that ring once all its members are `prepared`, which means
 //! that they have fetched their keys. R is the number of replicas of a key.
 
-use super::{ConsistentHashing, Disk, Members, Message, Note, Pending, Router, Timer, View};
+use super::{ConsistentHashing, Disk, Members, Message, Note, Pending, Router, Timer, View, old};
 use engine::sim::{Cx, NodeId, sort_few};
 
 impl ConsistentHashing {
@@ -36,7 +36,7 @@ impl ConsistentHashing {
         let mut goal = disk.wanted.clone();
         goal.retain(|id| self.answers(router, *id));
         let is_whole = |id: &NodeId| !router.blank.contains(id);
-        if goal.iter().filter(|id| is_whole(id)).count() >= enough || self.edition.is_before(4) {
+        if goal.iter().filter(|id| is_whole(id)).count() >= enough || self.edition.has(old::NEW_DISK_UNCOUNTED) {
             goal.retain(is_whole);
         }
         if goal.len() >= enough {
@@ -52,7 +52,7 @@ impl ConsistentHashing {
         let next = disk.pending.as_ref().map(|pending| &pending.view);
         let latest = next.unwrap_or(&disk.view);
         // If a member with a wiped disk cannot be left out, a new ring of the same members makes it fetch its keys.
-        let refills = next.is_none() && !router.blank.is_empty() && !self.edition.is_first();
+        let refills = next.is_none() && !router.blank.is_empty() && !self.edition.has(old::NO_REFILL);
         if goal.is_empty() || (latest.members.nodes == goal && !refills) {
             return;
         }

@@ -70,10 +70,9 @@
 mod client;
 mod keeper;
 mod message;
-mod old_writes;
+mod old;
 pub mod placement;
 mod ranges;
-mod receipts;
 mod router;
 mod state;
 mod storage;
@@ -83,7 +82,7 @@ mod view;
 mod writes;
 
 pub use message::{Message, Note, Op, Refusal, Reply, Request, Timer};
-pub use receipts::Receipt;
+pub use old::Receipt;
 pub use state::{Call, Client, Disk, Fetch, Item, Key, Node, Router, Storage, Value, Version, Waiting, Write};
 pub use view::{Members, Pending, View, node_label};
 pub use writes::Reservation;
@@ -151,9 +150,7 @@ pub struct ConsistentHashing {
     pub client_period: Micros,
     /// The deliberate flaws.
     pub variants: Variants<Variant>,
-    /// In edition 1, a node that lost its disk is refilled only if the ring can do without it for a while. Editions 1 and
-    /// 2 number every copy of a write, trust a new disk's first news, and fence only keys that move. Up to edition 3,
-    /// any replica numbers writes, and a node with a new disk does not count towards the R members of a ring.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

@@ -1,7 +1,7 @@
 //! Routers: from a key to its owner, and to the next replica when no answer comes (compare Dynamo,
 //! section 4.5).
 
-use super::{Call, ConsistentHashing, Disk, Members, Message, Note, Op, Refusal, Reply, Router, Timer, View};
+use super::{Call, ConsistentHashing, Disk, Members, Message, Note, Op, Refusal, Reply, Router, Timer, View, old};
 use engine::sim::{Cx, NodeId};
 
 /// How often a router tries before it leaves the request to its client.
@@ -61,6 +61,15 @@ impl ConsistentHashing {
         }
     }
 
+    pub(crate) fn first_client(&self) -> u16 {
+        self.members + self.spares + self.routers
+    }
+
+    /// The number of the call for a client's request. It is the same at every router, and differs from all others.
+    pub(crate) fn call_for(&self, (client, number): (NodeId, u64)) -> u64 {
+        number * u64::from(self.clients) + u64::from(client.0 - self.first_client())
+    }
+
     fn on_ask(&self, router: &mut Router, disk: &mut Disk, client: (NodeId, u64), op: Op, cx: &mut Cx<Self>) {
         let known = router.calls.iter().any(|call| call.client == client);
         if known || op.key().0 >= self.keys {
@@ -71,7 +80,7 @@ impl ConsistentHashing {
             return;
         }
         // An answer to a call from before a crash must not pass for another's.
-        let number = if self.edition.is_before(3) { disk.number() } else { self.call_for(client) };
+        let number = if self.edition.has(old::REPEATS_UNRECOGNISED) { disk.number() } else { self.call_for(client) };
         router.calls.push(Call { number, client, op, attempts: 0 });
         self.try_next(router, disk, number, cx);
     }

@@ -12,24 +12,30 @@
 
 use super::writes::Asked;
 use super::{
-    ConsistentHashing, Disk, Fetch, Item, Key, Members, Message, Note, Pending, Receipt, Refusal, Reply, Reservation,
-    Storage, Timer, Variant, View, Write,
+    ConsistentHashing, Disk, Fetch, Item, Key, Members, Message, Note, Pending, Refusal, Reply, Reservation, Storage,
+    Timer, Variant, View, old,
 };
 use engine::sim::{Cx, NodeId};
 
 /// What an old replica hands over.
-type Handed<'a> = (&'a [(Key, Option<Item>)], &'a [Receipt], &'a [Reservation]);
+type Handed<'a> = (&'a [(Key, Option<Item>)], &'a [Reservation]);
+
+impl Disk {
+    /// Refuses writes of these keys until the next ring is committed, because they have been handed over.
+    pub(super) fn fence(&mut self, keys: &[Key]) {
+        if let Some(pending) = &mut self.pending {
+            pending.view.handed_over.retain(|key| !keys.contains(key));
+            pending.view.handed_over.extend(keys);
+        }
+    }
+}
 
 impl ConsistentHashing {
     /// An interrupted fetch starts again. A disk that is empty after the system's first start may replace a lost one.
     pub(super) fn boot_storage(&self, disk: &mut Disk, cx: &mut Cx<Self>) -> Storage {
         let mut storage = Storage::default();
-        if *disk == Disk::default() && !self.edition.is_before(3) {
-            disk.sequence = cx.monotonic_us();
-            // Two disks can be lost at one reading of the clock.
-            if disk.sequence > 0 && !self.edition.is_before(4) {
-                disk.sequence += cx.random().below(1 << 32);
-            }
+        if *disk == Disk::default() {
+            disk.sequence = self.number_for_disk(cx);
         }
         if self.awaits_welcome(disk) {
             cx.send(self.keeper(), Message::Hello(disk.sequence));
@@ -40,8 +46,20 @@ impl ConsistentHashing {
         storage
     }
 
+    /// It is zero at the system's first start, when no disk has been lost.
+    fn number_for_disk(&self, cx: &mut Cx<Self>) -> u64 {
+        if self.edition.has(old::DISK_NUMBERS_REPEAT) {
+            return self.old_number_for_disk(cx);
+        }
+        match cx.monotonic_us() {
+            0 => 0,
+            // Two disks can be lost at one reading of the clock.
+            now => now + cx.random().below(1 << 32),
+        }
+    }
+
     fn awaits_welcome(&self, disk: &Disk) -> bool {
-        disk.sequence > 0 && !self.edition.is_before(3)
+        disk.sequence > 0 && !self.edition.has(old::NEW_DISK_TRUSTS_NEWS)
     }
 
     /// A node with a new disk cannot tell old messages from news, until the keeper has told it the present ring.
@@ -67,6 +85,9 @@ impl ConsistentHashing {
         if self.awaits_welcome(disk) {
             return self.on_message_at_new_disk(storage, disk, message, cx);
         }
+        if self.edition.has(old::ONE_ROUND_WRITES) && self.handles_old_message(storage, disk, from, message, cx) {
+            return;
+        }
         match message {
             Message::Read { call, epoch, key } => self.on_read(disk, (from, *call), *epoch, *key, cx),
             &Message::Write { call, epoch, key, value, ref replicas } => {
@@ -77,20 +98,12 @@ impl ConsistentHashing {
             }
             Message::Reserve(epoch, asked) => self.on_reserve(disk, from, *epoch, *asked, cx),
             Message::Reserved(epoch, theirs) => self.on_reserved(storage, disk, from, (*epoch, *theirs), cx),
-            Message::Store { write, epoch, key, item } => {
-                self.on_store(disk, (from, *write, *epoch), (*key, *item), cx)
-            }
-            Message::Replicate { call, epoch, key, item, receipts } if self.edition.is_before(5) => {
-                self.on_replicate_with_receipts(disk, (from, *call, *epoch), (*key, *item), receipts, cx);
-            }
             Message::Replicate { call, epoch, key, item, .. } => {
                 self.on_replicate(disk, (from, *call, *epoch), (*key, *item), cx);
             }
-            Message::Stored(write) => on_stored(storage, from, *write, cx),
             Message::Holds { call, epoch, version } => {
                 let is_current = *epoch == disk.view.epoch() || self.variants.has(Variant::StaleRouter);
-                let is_of_ring = |write: &Write| write.epoch == *epoch || self.edition.is_before(5);
-                let mut stored = storage.writes.iter().filter(|it| it.reserving.is_none() && is_of_ring(it));
+                let mut stored = storage.writes.iter().filter(|it| it.reserving.is_none() && it.epoch == *epoch);
                 if is_current && stored.any(|it| (it.number, it.version) == (*call, *version)) {
                     on_stored(storage, from, *call, cx);
                 }
@@ -104,14 +117,8 @@ impl ConsistentHashing {
             Message::Fetch { old, new, keys } => {
                 self.on_fetch(storage, disk, from, (old, new), keys, cx);
             }
-            Message::Transfer(epoch, items) => {
-                self.on_transfer(storage, disk, from, *epoch, (items, &[], &[]), cx);
-            }
-            Message::Handover(epoch, items, receipts) => {
-                self.on_transfer(storage, disk, from, *epoch, (items, receipts, &[]), cx);
-            }
             Message::Keys(epoch, items, reservations) => {
-                self.on_transfer(storage, disk, from, *epoch, (items, &[], reservations), cx);
+                self.on_transfer(storage, disk, from, *epoch, (items, reservations), cx);
             }
             _ => {}
         }
@@ -298,28 +305,21 @@ impl ConsistentHashing {
             return;
         }
         let items = keys.iter().map(|key| (*key, disk.item(*key))).collect();
-        if self.edition.is_before(3) {
-            return cx.send(from, Message::Transfer(new.epoch, items));
+        if self.edition.has(old::ONE_ROUND_WRITES) {
+            return self.hand_over_without_reservations(disk, from, new.epoch, items, cx);
         }
-        if let Some(pending) = &mut disk.pending {
-            pending.view.handed_over.retain(|key| !keys.contains(key));
-            pending.view.handed_over.extend(keys);
-        }
-        if self.edition.is_before(5) {
-            let receipts = keys.iter().flat_map(|key| self.receipts(disk, *key)).collect();
-            return cx.send(from, Message::Handover(new.epoch, items, receipts));
-        }
+        disk.fence(keys);
         let reservations = disk.reservations.iter().copied().filter(|it| keys.contains(&it.key)).collect();
         cx.send(from, Message::Keys(new.epoch, items, reservations));
     }
 
-    fn on_transfer(
+    pub(super) fn on_transfer(
         &self,
         storage: &mut Storage,
         disk: &mut Disk,
         from: NodeId,
         epoch: u64,
-        (items, receipts, reservations): Handed<'_>,
+        (items, reservations): Handed<'_>,
         cx: &mut Cx<Self>,
     ) {
         let wanted = disk.pending.as_ref().is_some_and(|pending| pending.view.epoch() == epoch);
@@ -335,9 +335,6 @@ impl ConsistentHashing {
                     disk.store(*key, *item);
                 }
             }
-        }
-        for receipt in receipts.iter().filter(|receipt| taken.contains(&receipt.key)) {
-            self.keep_receipt(disk, *receipt);
         }
         // What this node reserved in a ring that had ended may be below writes that were confirmed before.
         disk.reservations.retain(|it| !taken.contains(&it.key));
@@ -357,7 +354,7 @@ impl ConsistentHashing {
         let mut dropped = Vec::new();
         for key in self.key_ids() {
             if !disk.view.replicas(key).contains(&cx.me()) && disk.remove(key) {
-                self.drop_receipts(disk, key);
+                old::drop_receipts(self, disk, key);
                 dropped.push(key);
             }
         }
@@ -367,7 +364,7 @@ impl ConsistentHashing {
     }
 }
 
-fn on_stored(storage: &mut Storage, from: NodeId, number: u64, cx: &mut Cx<ConsistentHashing>) {
+pub(super) fn on_stored(storage: &mut Storage, from: NodeId, number: u64, cx: &mut Cx<ConsistentHashing>) {
     let Some(index) = storage.writes.iter().position(|write| write.number == number) else {
         return;
     };

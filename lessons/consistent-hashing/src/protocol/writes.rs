@@ -3,7 +3,7 @@
 //! A read can thus return only a write whose version all replicas know. Whichever of them survives, a repeat gets that same
 //! version, and so cannot outrank a later write. A reservation stays until the same client writes the key again.
 
-use super::{ConsistentHashing, Disk, Item, Key, Message, Reply, Storage, Value, Version, Write};
+use super::{ConsistentHashing, Disk, Item, Key, Message, Reply, Storage, Value, Version, Write, old};
 use engine::sim::{Cx, NodeId, sort_few};
 use serde::Serialize;
 
@@ -71,7 +71,7 @@ impl ConsistentHashing {
         if let Err(refusal) = self.admit(disk, epoch, Some(key), cx) {
             return cx.send(router, Message::Refused(call, refusal));
         }
-        if self.edition.is_before(5) {
+        if self.edition.has(old::ONE_ROUND_WRITES) {
             return self.write_at_once(storage, disk, asked, cx);
         }
         let version = match self.reservation(disk, key, call) {

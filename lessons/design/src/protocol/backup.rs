@@ -2,7 +2,7 @@
 //!
 //! [paper]: https://www.postgresql.org/docs/current/continuous-archiving.html
 
-use super::{Backup, Disk, Message, Shop, Timer};
+use super::{Backup, Disk, Message, Shop, Timer, old};
 use engine::sim::{Cx, Micros, NodeId};
 
 const SNAPSHOT_EVERY: Micros = Micros::from_s(5);
@@ -19,7 +19,7 @@ pub fn on_message(shop: &Shop, entries_read: &mut u32, disk: &mut Disk, from: No
     match message {
         Message::Copy(end, orders) => {
             // A late answer of the old primary says nothing about positions in the new one's log.
-            if from == disk.primary() || shop.edition.is_first() {
+            if from == disk.primary() || shop.edition.has(old::REPLACED_PRIMARY_TRUSTED) {
                 *entries_read = *end;
             }
             for order in orders.iter() {

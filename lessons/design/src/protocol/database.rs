@@ -14,7 +14,7 @@
 
 use super::monitor::{AFTER_LEASE, LEASE};
 use super::replica::{self, Replica};
-use super::{Backup, Call, Disk, Entry, Message, Note, Orders, PRIMARY, STANDBY, Shop, Standby, Timer, Variant};
+use super::{Backup, Call, Disk, Entry, Message, Note, Orders, PRIMARY, STANDBY, Shop, Standby, Timer, Variant, old};
 use super::{about, is_order};
 use engine::sim::{Cx, Micros, NodeId};
 use std::collections::VecDeque;
@@ -187,7 +187,7 @@ impl Database {
             _ if disk.is_promoted => {}
             (Timer::Beat, Some(monitor)) => {
                 let now = cx.monotonic();
-                if self.serves(shop, disk, cx.me(), now) || shop.edition.is_before(4) {
+                if self.serves(shop, disk, cx.me(), now) || shop.edition.has(old::BEATS_WITHOUT_LEASE) {
                     cx.send(monitor, Message::Beat(now));
                 } else {
                     cx.send(monitor, Message::Unleased(now));
@@ -244,7 +244,9 @@ impl Database {
             }
             (Message::Fetch(read), _) => cx.send(from, Message::Copy(length(disk), copy(shop, disk, read))),
             // A standby's log must stay a copy of the primary's.
-            (Message::Restore(orders), None) if disk.primary() == cx.me() || shop.edition.is_first() => {
+            (Message::Restore(orders), None)
+                if disk.primary() == cx.me() || shop.edition.has(old::STANDBY_TAKES_RESTORE) =>
+            {
                 cx.note(Note::Restores { orders: orders.without(&disk.orders).count() });
                 orders.iter().for_each(|order| store(disk, order));
             }

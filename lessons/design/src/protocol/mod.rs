@@ -44,6 +44,7 @@ mod database;
 pub(crate) mod design;
 mod message;
 mod monitor;
+mod old;
 mod orders;
 mod provider;
 mod replica;
@@ -102,8 +103,7 @@ pub struct Shop {
     /// The request whose messages the stage labels. No handler reads it.
     pub(crate) followed: u32,
     pub(crate) variants: Variants<Variant>,
-    /// In edition 1, the backup trusts a replaced primary, and a standby takes a restore. Editions 1 and 2 have the first
-    /// edition of Raft. Before edition 4, a primary without a lease beats like any other.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub(crate) edition: Edition,
 }
 

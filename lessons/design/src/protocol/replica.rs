@@ -7,10 +7,9 @@
 //! [paper]: https://raft.github.io/raft.pdf
 
 use super::database::{append, store};
-use super::{Call, Disk, Entry, Message, Note, Orders, PRIMARY, Part, Shop, Timer};
+use super::{Call, Disk, Entry, Message, Note, Orders, PRIMARY, Part, Shop, Timer, old};
 use ::raft::embedded::{Group, Host, Member};
 use ::raft::protocol::{self as raft, Command, Index, Key, Role};
-use engine::protocols::Edition;
 use engine::sim::{Cx, NodeId};
 use std::collections::VecDeque;
 
@@ -83,8 +82,7 @@ struct Waiting {
 
 impl Replica {
     pub(super) fn boot(shop: &Shop, disk: &mut Disk, cx: &mut Cx<Shop>) -> Self {
-        let edition = if shop.edition.is_before(3) { Edition::FIRST } else { Edition::NEWEST };
-        let member = Member::boot(Group { first: PRIMARY, edition }, &mut disk.raft, cx);
+        let member = Member::boot(Group { first: PRIMARY, edition: old::raft_of(shop) }, &mut disk.raft, cx);
         Self { member, waiting: VecDeque::new() }
     }
 

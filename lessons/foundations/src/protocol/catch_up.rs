@@ -9,13 +9,13 @@
 //! Only the first message that a node keeps can be skipped to. If it has had its coin from the start, that is its report of
 //! round 1. If the nodes get their coins later, the skipping ends at the phase in which all have one.
 
-use super::{Consensus, Disk, NODES, Node, Phase, Position, Tie, Timer};
+use super::{Consensus, Disk, NODES, Node, Phase, Position, Tie, Timer, old};
 use engine::sim::Cx;
 
 impl Consensus {
     /// Whether the node with this disk keeps what it says.
     pub(super) fn keeps_messages(&self, disk: &Disk) -> bool {
-        self.tie_of(disk) == Tie::Coin && !self.edition.is_first()
+        self.tie_of(disk) == Tie::Coin && !self.edition.has(old::NO_CATCHING_UP)
     }
 
     /// Sends the message of the node's phase, and before it each kept one that the receiver may still need.

@@ -36,6 +36,7 @@
 
 mod catch_up;
 mod gather;
+mod old;
 mod rounds;
 
 use engine::protocols::Edition;

@@ -3,7 +3,7 @@
 //! A crashed node's replica counts until the node is declared dead, and a heartbeat may arrive long after it was sent.
 //! So before it deletes a valid replica, the name node gives each holder a *check*. It relies only on those that confirm it.
 
-use super::{Block, HEARTBEAT_S, Hdfs, NameNode, Nodes, Note, Order, Variant};
+use super::{Block, HEARTBEAT_S, Hdfs, NameNode, Nodes, Note, Order, Variant, old};
 use engine::sim::{Cx, Micros, NodeId};
 
 /// How long the name node waits for a heartbeat, or for the confirmation of a check.
@@ -31,7 +31,7 @@ impl Hdfs {
         if name.safe_mode || awaits_report || !usable.has(holder) || usable.size() == 1 {
             return;
         }
-        if self.edition.is_before(4) {
+        if self.edition.has(old::DELETES_UNCHECKED) {
             name.invalidate(block, holder);
             cx.note(Note::Bad(block, holder));
         } else if !suspect.has(holder) {
@@ -43,7 +43,7 @@ impl Hdfs {
 
     /// The holders whose heartbeats are overdue.
     fn overdue(&self, name: &NameNode, holders: Nodes, now: Micros) -> Nodes {
-        if self.edition.is_before(3) {
+        if self.edition.has(old::RELIES_ON_SILENT_NODE) {
             return Nodes(0);
         }
         holders.only(&|id| now - name.entries[id.index()].heard > self.seconds(OVERDUE_S))
@@ -51,16 +51,12 @@ impl Hdfs {
 
     /// The holders on which a deletion must not rely. `None` while some may still answer, or if none has.
     fn doubtful(&self, name: &mut NameNode, block: u16, holders: Nodes, now: Micros) -> Option<Nodes> {
-        if self.edition.is_before(3) {
-            return Some(Nodes(0));
+        if self.edition.has(old::DELETES_UNCHECKED) || self.has(Variant::TrustsOldReport) {
+            return self.doubtful_by_heartbeats(name, block, holders, now);
         }
         let overdue = self.overdue(name, holders, now);
         let known = &mut name.blocks[usize::from(block)];
         let since = *known.excess_since.get_or_insert(now);
-        if self.edition.is_before(4) || self.has(Variant::TrustsOldReport) {
-            let awaited = holders.only(&|id| !overdue.has(id) && name.entries[id.index()].heard <= since);
-            return (awaited.size() == 0 && overdue != holders).then_some(overdue);
-        }
         for id in Nodes(holders.0 & !known.checked.0) {
             known.checked.set(id, true);
             name.entries[id.index()].orders.push(Order::Check(block));
@@ -69,6 +65,17 @@ impl Hdfs {
             holders.only(&|id| overdue.has(id) || name.entries[id.index()].orders.contains(&Order::Check(block)));
         let may_answer = doubtful != overdue && now - since <= self.seconds(OVERDUE_S);
         (!may_answer && doubtful != holders).then_some(doubtful)
+    }
+
+    /// The mistaken rule: any heartbeat that arrives after the excess was noticed counts as an answer.
+    fn doubtful_by_heartbeats(&self, name: &mut NameNode, block: u16, holders: Nodes, now: Micros) -> Option<Nodes> {
+        if self.edition.has(old::RELIES_ON_SILENT_NODE) {
+            return Some(Nodes(0));
+        }
+        let overdue = self.overdue(name, holders, now);
+        let since = *name.blocks[usize::from(block)].excess_since.get_or_insert(now);
+        let awaited = holders.only(&|id| !overdue.has(id) && name.entries[id.index()].heard <= since);
+        (awaited.size() == 0 && overdue != holders).then_some(overdue)
     }
 
     /// Deletes outdated replicas, and one that is damaged or too many.

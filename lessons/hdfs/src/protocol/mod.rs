@@ -41,6 +41,7 @@ mod deletion;
 mod heartbeats;
 mod message;
 mod namespace;
+mod old;
 mod pipeline;
 mod placement;
 mod recovery;
@@ -134,9 +135,7 @@ pub struct Hdfs {
     pub safe_mode: bool,
     /// The deviations from the correct protocol.
     pub variants: Variants<Variant>,
-    /// In edition 1, placement counts racks without a living node too, and ignores the rack of a copy's source.
-    /// Before edition 3, a deletion may leave only the replica of a silent node. Before edition 4, an old heartbeat
-    /// counts as new, and a damaged replica is deleted without a wait.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

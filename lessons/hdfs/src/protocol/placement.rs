@@ -3,7 +3,7 @@
 //! A rack can fail as a whole, so a block should span two racks. The limit of replicas per rack is strict. The
 //! preferred rack gives way if it has no usable node.
 
-use super::{Hdfs, NameNode, Nodes, Variant};
+use super::{Hdfs, NameNode, Nodes, Variant, old};
 use engine::sim::{NodeId, Random};
 
 /// How many random nodes are tried before all nodes are scanned.
@@ -28,7 +28,7 @@ impl Hdfs {
 
     /// The number of racks with a registered node that is neither dead nor decommissioned.
     pub(super) fn living_racks(&self, name: &NameNode) -> u16 {
-        if self.edition.is_first() {
+        if self.edition.has(old::DEAD_RACKS_COUNT) {
             return self.racks;
         }
         // A nonce of zero means that the node has not registered.

@@ -4,7 +4,7 @@
 //! ones, and the `pending` targets of ordered copies. Each is a bit set of nodes. `wanted` is a file's replication
 //! factor, or zero once it is deleted. `staying` leaves out the nodes that are being decommissioned.
 
-use super::{Block, Disk, HEARTBEAT_S, Hdfs, NameNode, Nodes, Note, Order, Timer, Variant};
+use super::{Block, Disk, HEARTBEAT_S, Hdfs, NameNode, Nodes, Note, Order, Timer, Variant, old};
 use engine::sim::{Cx, NodeId};
 
 /// The silence after which a node is stale.
@@ -122,7 +122,7 @@ impl Hdfs {
         // inside that rack.
         if let [first, second] = &mut chosen[..]
             && self.rack(*first) == self.rack(source)
-            && !self.edition.is_first()
+            && !self.edition.has(old::SOURCE_RACK_IGNORED)
         {
             core::mem::swap(first, second);
         }

@@ -75,6 +75,7 @@
 mod accrual;
 mod message;
 mod monitor;
+mod old;
 mod server;
 mod swim;
 #[cfg(test)]
@@ -156,8 +157,7 @@ pub struct Heartbeat {
     pub acts: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// In edition 1, a confirmation names no order, a server takes the acknowledgements of its earlier process, and the
-    /// accrual detector can learn from a pause. Before edition 3, a watcher whose looks are all late never judges.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

@@ -5,7 +5,7 @@
 //! orders. A *look* is its periodic check of all timeouts.
 
 use super::watched::span_us;
-use super::{Heartbeat, LocalUs, Looks, Message, Note, Timer, Variant, Watched};
+use super::{Heartbeat, LocalUs, Looks, Message, Note, Timer, Variant, Watched, old};
 use engine::sim::{Cx, NodeId};
 
 /// Whether a server was ordered to stop since it was last trusted.
@@ -84,7 +84,8 @@ impl Heartbeat {
         let now = self.clock_us(cx);
         // Just after a pause of the monitor, the gaps between arrivals say nothing about the server. A heartbeat
         // that has waited can be read before the look that notices the pause.
-        let has_just_resumed = !self.edition.is_first() && self.notices_pause(&monitor.looks, self.look_every(), cx);
+        let has_just_resumed =
+            !self.edition.has(old::LEARNS_FROM_PAUSE) && self.notices_pause(&monitor.looks, self.look_every(), cx);
         let learns = !has_just_resumed && !self.is_quiet(&monitor.looks, cx);
         let server = &mut monitor.servers[from.index()];
         let ends_suspicion = match &self.accrual {
@@ -104,7 +105,7 @@ impl Heartbeat {
     pub(super) fn look(&self, monitor: &mut Monitor, cx: &mut Cx<Self>) {
         cx.arm(Timer::Look, self.look_every());
         self.check_own_pace(&mut monitor.looks, &mut monitor.servers, self.look_every(), cx);
-        if self.edition.is_before(3) && self.is_quiet(&monitor.looks, cx) {
+        if self.edition.has(old::SLOW_WATCHER_NEVER_JUDGES) && self.is_quiet(&monitor.looks, cx) {
             return;
         }
         let now = self.clock_us(cx);

@@ -1,7 +1,7 @@
 //! A server: it sends heartbeats, and judges the monitor by the answers (Chen, Toueg and Aguilera 2002).
 
 use super::watched::span_us;
-use super::{Heartbeat, LocalUs, Looks, Message, Note, Timer, Watched};
+use super::{Heartbeat, LocalUs, Looks, Message, Note, Timer, Watched, old};
 use engine::sim::{Cx, Micros, NodeId};
 
 /// A server.
@@ -49,7 +49,7 @@ impl Heartbeat {
     /// The monitor lived when it answered, so it lived after the heartbeat was sent.
     pub(super) fn on_ack(&self, server: &mut Server, node: NodeId, sent_at: LocalUs, cx: &mut Cx<Self>) {
         // The answer to an earlier process may be of any age, and this one knows no delay yet to compare it with.
-        if sent_at < server.booted_at && !self.edition.is_first() {
+        if sent_at < server.booted_at && !self.edition.has(old::TAKES_OLD_ANSWERS) {
             return;
         }
         let now = self.clock_us(cx);
@@ -68,7 +68,8 @@ impl Heartbeat {
             cx.disarm(Timer::Beat);
             cx.note(Note::StoppedAsTold);
         }
-        let confirmation = if self.edition.is_first() { Message::Stopped } else { Message::StoppedFor { heard } };
+        let confirmation =
+            if self.edition.has(old::TAKES_OLD_ANSWERS) { Message::Stopped } else { Message::StoppedFor { heard } };
         cx.send(from, confirmation);
     }
 }

@@ -1,7 +1,7 @@
 //! One node as another sees it: the newest sign of life, and how long it stays fresh (Chen, Toueg and Aguilera
 //! 2002).
 
-use super::{Heartbeat, Note, Variant};
+use super::{Heartbeat, Note, Variant, old};
 use engine::sim::{Cx, Micros};
 
 /// A reading of a node's own clock, in microseconds since the run began.
@@ -152,7 +152,7 @@ impl Heartbeat {
     /// So it knows that a node was silent from one of its earlier looks to another.
     pub(super) fn may_judge(&self, looks: &Looks, watched: &Watched, cx: &Cx<Self>) -> bool {
         let is_long_silent = watched.late_look_at.is_some_and(|at| at + span_us(self.timeout()) <= looks.before_last);
-        !self.is_quiet(looks, cx) || (is_long_silent && !self.edition.is_before(3))
+        !self.is_quiet(looks, cx) || (is_long_silent && !self.edition.has(old::SLOW_WATCHER_NEVER_JUDGES))
     }
 
     /// Suspects a node when its newest sign of life is no longer fresh. True when it was trusted until now.

@@ -7,7 +7,8 @@
 
 use super::pick::round_robin;
 use super::{
-    Ask, Balancing, Candidate, Check, Kind, Message, Note, OPEN_MAX, Outcome, Policy, Timer, Variant, WEIGHT_MAX, take,
+    Ask, Balancing, Candidate, Check, Kind, Message, Note, OPEN_MAX, Outcome, Policy, Timer, Variant, WEIGHT_MAX, old,
+    take,
 };
 use engine::sim::{Cx, Micros, NodeId};
 
@@ -205,7 +206,7 @@ impl Balancing {
         if seats != balancer.seats {
             // A new round begins. Without saved credit, every change would favour the first servers.
             for it in &mut balancer.backends {
-                if !has(Variant::StartsOver) && !self.edition.is_first() {
+                if !has(Variant::StartsOver) && !self.edition.has(old::STARTS_OVER) {
                     it.saved += (it.credit * SAVED_PER_REQUEST).div_euclid(balancer.price);
                 }
                 it.credit = 0;

@@ -32,6 +32,7 @@
 mod balancer;
 mod checks;
 mod message;
+mod old;
 mod outlier;
 mod pick;
 mod server;
@@ -138,7 +139,7 @@ pub struct Balancing {
     pub report: Micros,
     /// The deviations from the correct rules.
     pub variants: Variants<Variant>,
-    /// Edition 1 acts as [`Variant::StartsOver`] does.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

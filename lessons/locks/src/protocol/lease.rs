@@ -4,7 +4,7 @@
 
 use super::{
     Book, Claim, Context, Disk, Entry, Grant, Locks, Message, Mode, Note, Phase, Timer, Token, Variant, Watches,
-    Worker, queue,
+    Worker, old, queue,
 };
 use engine::sim::{Micros, NodeId};
 
@@ -122,7 +122,7 @@ impl Locks {
 
     /// A holder needs no such limit, because its job ends.
     fn is_unanswered(&self, node: &Worker, now: Micros) -> bool {
-        node.waits() && now > node.heard + self.ttl && !self.edition.is_before(4)
+        node.waits() && now > node.heard + self.ttl && !self.edition.has(old::WAITER_BLOCKS_QUEUE)
     }
 
     /// The waiter goes on if a grant would have come in time too.

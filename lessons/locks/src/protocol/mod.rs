@@ -53,6 +53,7 @@
 
 mod lease;
 mod message;
+mod old;
 mod queue;
 mod redlock;
 mod state;
@@ -154,8 +155,7 @@ pub struct Locks {
     pub herd: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// In edition 1, the service looks for the GUID instead of the worker. ZooKeeper does not. Before edition 4, a
-    /// waiter that gets no answer in time keeps the lock for ever.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

@@ -3,7 +3,8 @@
 //! The service keeps the queue in its durable `Book`. An entry's GUID is its `Claim`: the worker and its attempt.
 
 use super::{
-    Book, Claim, Context, Disk, Entry, Locks, Message, Mode, Note, Phase, Timer, Token, Variant, Watches, Worker, lease,
+    Book, Claim, Context, Disk, Entry, Locks, Message, Mode, Note, Phase, Timer, Token, Variant, Watches, Worker,
+    lease, old,
 };
 use engine::sim::{Micros, NodeId};
 
@@ -26,7 +27,7 @@ impl Locks {
     /// Step 1: creates an entry that ends with its session. A repeated request creates another one.
     pub(super) fn on_create(&self, book: &mut Book, owner: Claim, sent: Micros, cx: &mut Context) {
         let token = match book.token_of(owner) {
-            Some(token) if self.edition.is_first() && !self.variants.has(Variant::NoGuid) => token,
+            Some(token) if self.edition.has(old::SERVICE_FINDS_GUID) && !self.variants.has(Variant::NoGuid) => token,
             _ if book.entries.len() < ENTRIES_MAX => lease::issue(book, owner, cx),
             _ => return cx.send(owner.worker, Message::Busy),
         };
@@ -36,7 +37,7 @@ impl Locks {
 
     /// Whether a worker looks for its own GUID in the queue.
     pub(super) fn looks_for_guid(&self) -> bool {
-        self.mode == Mode::Queue && !self.edition.is_first() && !self.variants.has(Variant::NoGuid)
+        self.mode == Mode::Queue && !self.edition.has(old::SERVICE_FINDS_GUID) && !self.variants.has(Variant::NoGuid)
     }
 
     /// Step 1 had no reply. The entry may exist all the same, and only the queue can tell.
@@ -59,7 +60,7 @@ impl Locks {
 
     /// Step 2 sets no watch. A watch on the whole list would wake every waiter at each change.
     pub(super) fn on_list(&self, book: &Book, from: NodeId, token: Token, cx: &mut Context) {
-        let message = match self.edition.is_first() {
+        let message = match self.edition.has(old::SERVICE_FINDS_GUID) {
             true => Message::Listed(token, tokens(&book.entries)),
             false => Message::Children(token, book.entries.clone()),
         };
@@ -99,7 +100,7 @@ impl Locks {
     /// If a waiter's renewals were always confirmed too late, its entry would block the queue. So it starts again.
     fn miss_turn(&self, node: &mut Worker, disk: &mut Disk, cx: &mut Context) {
         cx.note(Note::TooLate);
-        if self.edition.is_before(4) {
+        if self.edition.has(old::WAITER_BLOCKS_QUEUE) {
             return;
         }
         cx.send(Self::SERVICE, Message::Release(node.token));

@@ -1,12 +1,12 @@
 //! A follower: it copies the leader's log.
 
-use super::{Disk, Entry, LogEnd, Message, MessageLog, Note};
+use super::{Disk, Entry, LogEnd, Message, MessageLog, Note, old};
 use engine::sim::Cx;
 
 impl MessageLog {
     pub(super) fn fetch(&self, disk: &Disk, is_periodic: bool, cx: &mut Cx<Self>) {
         if let Some(leader) = disk.view.leader {
-            let disk_id = disk.id.filter(|_| !self.edition.is_first());
+            let disk_id = disk.id.filter(|_| !self.edition.has(old::DISK_UNNAMED));
             cx.send(leader, Message::Fetch { epoch: disk.view.epoch, end: disk.end(), is_periodic, disk_id });
         }
     }

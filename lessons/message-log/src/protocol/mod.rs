@@ -53,6 +53,7 @@ mod controller;
 mod follower;
 mod leader;
 mod message;
+mod old;
 mod producer;
 mod shop;
 mod state;
@@ -106,7 +107,7 @@ pub struct MessageLog {
     pub min_in_sync: usize,
     pub timeout: Micros,
     pub variants: Variants<Variant>,
-    /// In edition 1, a fetch does not name its sender's disk. Before edition 3, the shop ignores a late confirmation.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

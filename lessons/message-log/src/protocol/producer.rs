@@ -1,6 +1,6 @@
 //! The producer: it numbers its records, and repeats each until it is confirmed.
 
-use super::{Disk, Message, MessageLog, Note, Producer, Request, Timer, View};
+use super::{Disk, Message, MessageLog, Note, Producer, Request, Timer, View, old};
 use engine::sim::Cx;
 
 /// While so many records wait, the producer makes no further one.
@@ -53,7 +53,7 @@ impl MessageLog {
             }
             cx.disarm(Timer::Resend);
             self.produce(producer, cx);
-        } else if self.has_outbox() && !self.edition.is_before(3) {
+        } else if self.has_outbox() && !self.edition.has(old::LATE_CONFIRMATION_IGNORED) {
             // The app forgets an event at its timeout, but a late confirmation is as good as a timely one.
             cx.send(self.database(), Message::Published { number });
         }

@@ -62,6 +62,7 @@ mod counters;
 mod disk;
 mod message;
 mod monitor;
+mod old;
 mod operator;
 mod rules;
 mod server;
@@ -135,7 +136,7 @@ pub struct Monitoring {
     pub is_eager: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// In edition 1, a sample of any age counts as an answer, and a window may reach across a gap or a restart.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

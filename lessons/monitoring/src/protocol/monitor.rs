@@ -5,7 +5,7 @@
 //! data cannot tell, which leaves the alert as it is.
 
 use super::counters::beginning;
-use super::{Alert, Message, Monitoring, Note, Sample, TREND, Timer, Variant, WINDOW};
+use super::{Alert, Message, Monitoring, Note, Sample, TREND, Timer, Variant, WINDOW, old};
 use engine::sim::{Cx, Micros, NodeId};
 
 /// The time between two rounds of the monitor.
@@ -105,7 +105,7 @@ impl Monitoring {
         }
         target.asked_at = asked_at;
         // No rule is evaluated on a sample that comes too late, so the monitor is as blind as without it.
-        if target.is_fresh(now) || self.edition.is_first() {
+        if target.is_fresh(now) || self.edition.has(old::OLD_SAMPLES_COUNT) {
             target.missed = 0;
         }
         target.samples.push(sample);
@@ -125,7 +125,7 @@ impl Monitoring {
         let now = cx.monotonic();
         for (node, target) in self.target_ids().zip(&monitor.targets) {
             // A sample that came in time can have grown old during a pause of the monitor.
-            let may_end = target.is_fresh(now) || self.edition.is_first();
+            let may_end = target.is_fresh(now) || self.edition.has(old::OLD_SAMPLES_COUNT);
             let is_silent = target.is_silent().filter(|is_silent| *is_silent || may_end);
             self.settle(firing, Alert::Silent { node }, is_silent, cx);
         }

@@ -4,7 +4,7 @@
 //! The *budget* is the share of requests that may fail over 30 days. Shares are in parts per million (ppm).
 
 use super::counters::beginning;
-use super::{Alert, FRESH, Monitoring, Sample, Variant};
+use super::{Alert, FRESH, Monitoring, Sample, Variant, old};
 use engine::sim::Micros;
 
 /// The simulated time that represents one hour in the workbook.
@@ -75,7 +75,7 @@ impl Monitoring {
         let allowed = weighted(grown.requests, window) * u128::from(limit_ppm);
         let lacks_failure = self.variants.has(Variant::NeedsOneFailure) && grown.failed == 0;
         let is_over = failed > allowed && !lacks_failure;
-        if is_over || self.edition.is_first() {
+        if is_over || self.edition.has(old::OLD_SAMPLES_COUNT) {
             return (is_over || grown.over >= window).then_some(is_over);
         }
         if grown.over > window + FRESH {

@@ -8,12 +8,12 @@
 //! `seen` is the newest view that it has heard of, and its `sync` is the number of the view whose log it holds. The
 //! log node's `book` has the current view and the admitted disks.
 
-use super::{Context, Disk, Keeper, Message, PrimaryBackup, Replica, Variant, View};
+use super::{Context, Disk, Keeper, Message, PrimaryBackup, Replica, Variant, View, old};
 use engine::sim::NodeId;
 
 impl PrimaryBackup {
     pub(super) fn disks_have_identity(&self) -> bool {
-        !self.variants.has(Variant::NoDiskIdentity) && !self.edition.is_first()
+        !self.variants.has(Variant::NoDiskIdentity) && !self.edition.has(old::NO_DISK_IDENTITY)
     }
 
     /// Gives an empty disk its identity.

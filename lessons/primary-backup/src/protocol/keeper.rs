@@ -10,7 +10,7 @@
 
 use super::message::{Message, Note, Timer, View, ViewNumber};
 use super::state::{Book, Disk, EVENTS_MAX, Event, Happened, Keeper, Unsteady};
-use super::{Context, PrimaryBackup};
+use super::{Context, PrimaryBackup, old};
 use engine::sim::{Micros, NodeId};
 
 impl PrimaryBackup {
@@ -135,7 +135,8 @@ impl PrimaryBackup {
             }
             return;
         }
-        let is_steady = |server: &Unsteady| self.edition.is_before(4) || now - server.back_at > self.dead_time();
+        let is_steady =
+            |server: &Unsteady| self.edition.has(old::STEADY_TOO_SOON) || now - server.back_at > self.dead_time();
         keeper.unsteady.retain(|server| server.id != from || !is_steady(server));
     }
 
@@ -144,7 +145,7 @@ impl PrimaryBackup {
         if silence(keeper, id) {
             cx.note(Note::Silent(id));
             record(book, Happened::Silent(id), cx);
-            if !self.edition.is_before(3) && !keeper.is_unsteady(id) {
+            if !self.edition.has(old::ONE_PING_SUFFICES) && !keeper.is_unsteady(id) {
                 keeper.unsteady.push(Unsteady { id, back_at: Micros(cx.monotonic_us()) });
             }
         }

@@ -59,6 +59,7 @@ mod disks;
 mod keeper;
 mod leases;
 mod message;
+mod old;
 mod replica;
 mod state;
 mod suffix;
@@ -169,8 +170,7 @@ pub struct PrimaryBackup {
     pub forgets_view: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// Edition 1 acts as [`Variant::NoDiskIdentity`] does. Before edition 3, one ping brings a server back, and a
-    /// server redirects a request any number of times.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

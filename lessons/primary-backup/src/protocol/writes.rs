@@ -13,7 +13,7 @@
 
 use super::message::{Index, Message, Note, Record, Timer, ViewNumber};
 use super::state::{Disk, Replica};
-use super::{Context, Mode, PrimaryBackup, Variant, Wait};
+use super::{Context, Mode, PrimaryBackup, Variant, Wait, old};
 use engine::protocols::register::{Applied, Command, Reply};
 use engine::protocols::served::Asked;
 use engine::sim::{NodeId, sort_few};
@@ -72,7 +72,7 @@ impl PrimaryBackup {
     /// view may be outdated. Silence makes the client try the next server, instead of going round in a circle.
     pub(super) fn redirect(&self, node: &mut Replica, asked: &Asked, to: Option<NodeId>, cx: &mut Context) {
         let advice = (asked.sequence, to);
-        if self.edition.is_before(3) || node.redirected.insert(asked.client, advice) != Some(advice) {
+        if self.edition.has(old::REDIRECTS_FOR_EVER) || node.redirected.insert(asked.client, advice) != Some(advice) {
             cx.redirect(asked, to);
         }
     }

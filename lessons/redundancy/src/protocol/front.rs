@@ -7,7 +7,7 @@
 //! [Gray 1985]: https://jimgray.azurewebsites.net/papers/TandemTR85.7_WhyDoComputersStop.pdf
 
 use super::standby::RESIGNS;
-use super::{Cause, Disk, Job, MODULES_MAX, Message, Note, Redundancy, Timer, Variant};
+use super::{Cause, Disk, Job, MODULES_MAX, Message, Note, Redundancy, Timer, Variant, old};
 use engine::sim::{Cx, Micros, NodeId};
 
 /// The time that the modules get for a job.
@@ -103,7 +103,7 @@ impl Redundancy {
         front.credit(from, id, cx);
         // If a late result counted, a module that misses every deadline would never be replaced.
         let is_in_time = front.find(id).is_some_and(|open| open.sent_to == Some(from));
-        if front.active == Some(from) && (is_in_time || self.edition.is_first()) {
+        if front.active == Some(from) && (is_in_time || self.edition.has(old::LATE_RESULT_COUNTS)) {
             front.misses = 0;
         }
         let Some(open) = front.find(id) else { return };

@@ -29,6 +29,7 @@ mod drill;
 mod front;
 mod message;
 mod module;
+mod old;
 mod standby;
 mod wear;
 
@@ -131,7 +132,7 @@ pub struct Redundancy {
     pub wear: Option<Wear>,
     /// The deviations.
     pub variants: Variants<Variant>,
-    /// In edition 1, a late result makes up for the deadlines that the active module has missed.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

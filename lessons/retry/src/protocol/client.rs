@@ -14,7 +14,7 @@ use super::service::EPOCH_S;
 use super::state::{Client, Disk, Op, Stage};
 use super::stats::Stats;
 use super::{
-    Answer, BACKUP, Call, Message, Note, OPERATOR, Outcome, Reply, Request, Retry, SERVICE, Timer, Variant, Why,
+    Answer, BACKUP, Call, Message, Note, OPERATOR, Outcome, Reply, Request, Retry, SERVICE, Timer, Variant, Why, old,
 };
 use engine::sim::{Cx, Micros, NodeId};
 
@@ -258,7 +258,7 @@ impl Retry {
             (Request::Pay { .. }, _) if self.backup => {
                 op.stage = Stage::AtBackup(why);
                 // The backup may keep the payment even if its answer never comes.
-                op.unknown |= !self.edition.is_before(3);
+                op.unknown |= !self.edition.has(old::FALSE_NO_CHARGE);
                 cx.note(Note::AskedBackup { sequence });
                 let call = self.call_of(op, cx.me());
                 cx.send(BACKUP, call);
@@ -390,33 +390,35 @@ impl Retry {
         retry_after: Option<&str>,
         cx: &mut Cx<Self>,
     ) -> bool {
-        let sequence = op.sequence;
         // The call to the backup has the number of the last attempt, so only the sender tells the refusals apart.
-        let counts_for_backup = from == BACKUP || self.edition.is_before(3);
+        let counts_for_backup = from == BACKUP || self.edition.has(old::FALSE_NO_CHARGE);
         match op.stage {
-            Stage::Calling if attempt >= op.round_from => {
-                op.turned_away += 1;
-                cx.note(Note::TurnedAway { sequence });
-                if self.edition.is_before(3) && op.attempts == op.turned_away {
-                    // This is wrong if the network has duplicated a call or a refusal.
-                    op.unknown = false;
-                }
-                let hedges = op.attempts - op.round_from;
-                let is_any_copy_unanswered = op.turned_away <= hedges;
-                if is_any_copy_unanswered {
-                    return true;
-                }
-                // `Retry-After` may hold a date, so the clock's reading is converted to Unix time.
-                let now_us = EPOCH_S * 1_000_000 + cx.now_us();
-                let asked = retry_after.and_then(|value| RetryAfter::parse(value, now_us.div_euclid(1_000_000)));
-                let at_least = asked.map_or(Micros::ZERO, |asked| asked.wait(now_us));
-                self.on_failed_attempt(client, op, at_least, cx)
-            }
+            Stage::Calling if attempt >= op.round_from => self.on_turned_away(client, op, retry_after, cx),
             // The backup is full, too.
             Stage::AtBackup(why) if counts_for_backup && attempt == op.attempts => self.fail(client, op, why, cx),
             // A reply to an abandoned attempt, or an old duplicate.
             _ => true,
         }
+    }
+
+    /// The attempt has failed once every copy of it has been turned away.
+    fn on_turned_away(&self, client: &mut Client, op: &mut Op, retry_after: Option<&str>, cx: &mut Cx<Self>) -> bool {
+        op.turned_away += 1;
+        cx.note(Note::TurnedAway { sequence: op.sequence });
+        if self.edition.has(old::FALSE_NO_CHARGE) && op.attempts == op.turned_away {
+            // This is wrong if the network has duplicated a call or a refusal.
+            op.unknown = false;
+        }
+        let hedges = op.attempts - op.round_from;
+        let is_any_copy_unanswered = op.turned_away <= hedges;
+        if is_any_copy_unanswered {
+            return true;
+        }
+        // `Retry-After` may hold a date, so the clock's reading is converted to Unix time.
+        let now_us = EPOCH_S * 1_000_000 + cx.now_us();
+        let asked = retry_after.and_then(|value| RetryAfter::parse(value, now_us.div_euclid(1_000_000)));
+        let at_least = asked.map_or(Micros::ZERO, |asked| asked.wait(now_us));
+        self.on_failed_attempt(client, op, at_least, cx)
     }
 
     /// Makes sure that the operator is notified, even if messages are lost.

@@ -74,6 +74,7 @@
 mod backup;
 mod client;
 mod message;
+mod old;
 mod operator;
 pub mod policy;
 mod service;
@@ -208,8 +209,7 @@ pub struct Retry {
     pub in_step: bool,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// In edition 1, clients measure time by their wall clocks. In editions 1 and 2, a client may report "no charge"
-    /// although a copy of its payment can still be charged.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 
@@ -333,7 +333,7 @@ impl Retry {
 
     /// The time by which a client measures how long something has taken.
     fn elapsed(&self, cx: &Cx<Self>) -> Micros {
-        if self.edition.is_first() { clock(cx) } else { cx.monotonic() }
+        if self.edition.has(old::WALL_CLOCK) { clock(cx) } else { cx.monotonic() }
     }
 }
 

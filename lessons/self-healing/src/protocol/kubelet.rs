@@ -4,7 +4,7 @@
 //! the answer, if one comes. At the timeout, `judge` counts the results, and kills. Starts are left to `review`.
 
 use super::process::NO_PEER;
-use super::{Cause, Child, Disk, Healing, Message, Note, Status, Timer, Variant};
+use super::{Cause, Child, Disk, Healing, Message, Note, Status, Timer, Variant, old};
 use engine::sim::{Cx, Micros, NodeId};
 
 /// The number of outcomes that are kept for each worker.
@@ -146,7 +146,7 @@ impl Healing {
                 let probes = &mut kubelet.probes[id.index()];
                 // If this timer fires early, the last round is never judged. Its answer still ends the misses in a row.
                 let was_answered = matches!(probes.pending, Some(Outcome::Ready | Outcome::Unready));
-                if was_answered && !self.edition.is_first() {
+                if was_answered && !self.edition.has(old::ANSWERS_LOST) {
                     probes.misses = 0;
                 }
                 probes.pending = Some(Outcome::Missed);

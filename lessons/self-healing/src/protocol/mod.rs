@@ -50,6 +50,7 @@
 
 mod kubelet;
 mod message;
+mod old;
 mod plan;
 mod process;
 mod reconcile;
@@ -127,9 +128,7 @@ pub struct Healing {
     pub reconciling: Reconciling,
     /// The deviations from the correct protocol.
     pub variants: Variants<Variant>,
-    /// In edition 1, a round of probes that ends without its timeout loses its answers. Before edition 3, a heartbeat of
-    /// any age withdraws the verdict that its host is lost, and a repeated kill restarts the timer for repetitions.
-    /// Before edition 4, a copy of a probe counts as the next one.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

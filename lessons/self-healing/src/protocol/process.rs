@@ -7,7 +7,7 @@
 //! `Exit`. Either can be lost. So the parent repeats a command until it is answered, and a supervised runtime repeats
 //! `Exit` until a command acknowledges it.
 
-use super::{Cause, Disk, Healing, Message, Mode, Note, Timer, Variant};
+use super::{Cause, Disk, Healing, Message, Mode, Note, Timer, Variant, old};
 use engine::sim::{Cx, Lie, Micros, NodeId};
 
 /// The process crashes, and crashes again at every start.
@@ -223,7 +223,7 @@ impl Healing {
         // A start command that this kill has overtaken must not take effect later.
         disk.incarnation = incarnation;
         // Beginning again would put off a supervisor's own repetitions, for as long as its parent repeats the kill.
-        if process.phase == Phase::Stopping && !self.edition.is_before(3) {
+        if process.phase == Phase::Stopping && !self.edition.has(old::REPEATED_KILL_DELAYS) {
             return;
         }
         self.shut_down(process, disk, cx);
@@ -241,7 +241,9 @@ impl Healing {
             (Phase::Running, _) => {
                 // The database is reachable if it has answered the ping of the previous probe. A copy of that probe
                 // comes too soon to tell, and gets the same answer.
-                let repeated = process.last_probe.filter(|last| last.round == round && !self.edition.is_before(4));
+                let repeated = process
+                    .last_probe
+                    .filter(|last| last.round == round && !self.edition.has(old::COPIED_PROBE_COUNTS));
                 let ready = repeated.map_or(!process.pinging, |last| last.ready);
                 let live = ready || !self.variants.has(Variant::DependencyInLiveness);
                 cx.send(self.kubelet(), Message::Health { round, live, ready });

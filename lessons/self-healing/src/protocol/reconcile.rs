@@ -4,7 +4,7 @@
 //! through caches, which can lag, to the controllers and the hosts. Controllers propose new plans, and hosts run their
 //! part of the plan. A replica's *name* is its index, and a `uid` identifies one placement of it.
 
-use super::{Disk, HOSTS, Healing, Message, NAMES, Node, Note, Plan, Request, Snapshot, Timer, Variant};
+use super::{Disk, HOSTS, Healing, Message, NAMES, Node, Note, Plan, Request, Snapshot, Timer, Variant, old};
 use engine::sim::{Cx, Micros, NodeId};
 
 /// The store. The hosts come before it.
@@ -200,8 +200,11 @@ impl Healing {
         let (me, plan) = (cx.me().index(), &snapshot.plan);
         self.await_snapshot(cx);
         if self.trusts_silence() || snapshot.lost[me] {
-            let heartbeat =
-                if self.edition.is_before(3) { Message::Alive } else { Message::AliveAt(snapshot.revision) };
+            let heartbeat = if self.edition.has(old::UNDATED_HEARTBEATS) {
+                Message::Alive
+            } else {
+                Message::AliveAt(snapshot.revision)
+            };
             cx.send(STORE, heartbeat);
         }
         if plan.version < disk.seen {

@@ -5,7 +5,7 @@
 //! commit, sagas, and *audits*, which only add up the balances. Timeouts are multiples of the longest delay.
 
 use super::{
-    Banks, Body, Coordinator, Job, Mode, Note, Phase, Reason, Reply, Request, Round, State, Timer, Tx, Variant,
+    Banks, Body, Coordinator, Job, Mode, Note, Phase, Reason, Reply, Request, Round, State, Timer, Tx, Variant, old,
 };
 use engine::sim::NodeId;
 
@@ -86,7 +86,7 @@ impl Coordinator<'_, '_> {
 
     /// Keeps work for a silent bank from piling up, without holding up transfers between other banks.
     fn refusal(&self, banks: Banks) -> Option<Reason> {
-        if self.config.edition.is_first() {
+        if self.config.edition.has(old::ONE_BANK_BLOCKS_ALL) {
             return (self.memory.len() >= WAITING_MAX).then_some(Reason::Busy);
         }
         let waiting = self.memory.iter().filter(|round| banks.ids().any(|bank| round.missing.has(bank)));

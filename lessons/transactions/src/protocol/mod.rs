@@ -51,6 +51,7 @@ mod bank;
 mod client;
 mod coordinator;
 mod message;
+mod old;
 mod saga;
 mod state;
 mod three_phase;
@@ -131,7 +132,7 @@ pub struct Transactions {
     pub step_timeout: Micros,
     /// The rules that are left out or put in.
     pub variants: Variants<Variant>,
-    /// In edition 1, transactions that wait for one bank can keep out those between other banks.
+    /// Which of the faults in `old` it has. The newest edition has none.
     pub edition: Edition,
 }
 

@@ -3,7 +3,7 @@
 //! For each key and client, a replica keeps the highest number of that client's writes. A client numbers its requests in
 //! order, so a write whose number is no higher is a repeat, or has been given up. Receipts travel with their key's item.
 
-use super::{ConsistentHashing, Disk, Item, Key, Version};
+use crate::protocol::{ConsistentHashing, Disk, Item, Key, Version};
 use engine::sim::NodeId;
 use serde::Serialize;
 
@@ -18,15 +18,6 @@ pub struct Receipt {
 }
 
 impl ConsistentHashing {
-    pub(crate) fn first_client(&self) -> u16 {
-        self.members + self.spares + self.routers
-    }
-
-    /// The number of the call for a client's request. It is the same at every router, and differs from all others.
-    pub(crate) fn call_for(&self, (client, number): (NodeId, u64)) -> u64 {
-        number * u64::from(self.clients) + u64::from(client.0 - self.first_client())
-    }
-
     /// The receipt for the call that writes a key.
     pub(crate) fn receipt_for(&self, key: Key, call: u64) -> Receipt {
         let clients = u64::from(self.clients);
@@ -53,15 +44,15 @@ impl ConsistentHashing {
     }
 
     pub(super) fn keep_receipt(&self, disk: &mut Disk, receipt: Receipt) {
-        if !self.edition.is_before(3) {
+        if !self.edition.has(super::REPEATS_UNRECOGNISED) {
             let version = Version { epoch: 0, counter: receipt.number, node: receipt.client };
             disk.store(self.receipt_key(receipt.key, receipt.client), Item { version, value: 0 });
         }
     }
+}
 
-    pub(super) fn drop_receipts(&self, disk: &mut Disk, key: Key) {
-        for client in self.client_ids() {
-            disk.remove(self.receipt_key(key, client));
-        }
+pub fn drop_receipts(system: &ConsistentHashing, disk: &mut Disk, key: Key) {
+    for client in system.client_ids() {
+        disk.remove(system.receipt_key(key, client));
     }
 }

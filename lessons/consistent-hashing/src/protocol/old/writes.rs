@@ -1,8 +1,8 @@
 //! Writes before edition 5, in one round. A read can return one that other replicas lack, and a later owner may then number
 //! it again.
 
-use super::writes::Asked;
-use super::{ConsistentHashing, Disk, Item, Key, Message, Receipt, Reply, Storage, Version, Write};
+use crate::protocol::writes::Asked;
+use crate::protocol::{ConsistentHashing, Disk, Item, Key, Message, Receipt, Reply, Storage, Version, Write};
 use engine::sim::{Cx, NodeId};
 
 impl ConsistentHashing {
@@ -50,7 +50,13 @@ impl ConsistentHashing {
     }
 
     /// The owner numbers a write, stores it, and passes it on. For a repeat, any replica passes on what it has.
-    pub(super) fn write_at_once(&self, storage: &mut Storage, disk: &mut Disk, asked: Asked<'_>, cx: &mut Cx<Self>) {
+    pub(in crate::protocol) fn write_at_once(
+        &self,
+        storage: &mut Storage,
+        disk: &mut Disk,
+        asked: Asked<'_>,
+        cx: &mut Cx<Self>,
+    ) {
         let Asked { router, call, epoch, key, value, replicas } = asked;
         let receipt = self.receipt_for(key, call);
         let item = match disk.item(key) {
