@@ -191,6 +191,15 @@ impl Clues<'_> {
         }
     }
 
+    /// For example, in a class with Ann Lee and Bo Li:
+    ///
+    /// | the clues | the result |
+    /// | --- | --- |
+    /// | Ann Lee's account, and the typed name "Ann Lee" | Ann Lee |
+    /// | a name that two students of the list have | open, `Why::Several` |
+    /// | Ann Lee's account, and the typed name "Bo Li" | open, `Why::Conflict`; Ann Lee is likeliest |
+    /// | only the typed name "Cy Ma" | open, `Why::Nobody`; it may be anybody's |
+    /// | a group's account, and the typed name of one member | the whole group |
     fn decide(self) -> Fit {
         let common = fitting_all(self.all.iter());
         let members = match &self.group {

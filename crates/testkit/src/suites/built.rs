@@ -132,16 +132,6 @@ fn stem(name: &str) -> String {
     name.trim_end_matches("ed").trim_end_matches('s').to_owned()
 }
 
-/// The variants that a lesson got after its release. A new task would change the marks of every course that sets all
-/// the lesson's tasks, and a new line would change a rule that students have built.
-const ADDED_LATER: [(&str, &str); 5] = [
-    ("raft", "old-round-counted"),
-    ("retry", "key-in-memory"),
-    ("message-log", "no-outbox"),
-    ("message-log", "no-mail-key"),
-    ("message-log", "no-outbox-no-key"),
-];
-
 /// Whether a task uses the variant, or a line of some rule corresponds to it.
 fn is_exercised(entry: &Entry, variant: &Choice) -> bool {
     let mut tasks = (entry.task_scripts)().into_iter();
@@ -151,9 +141,7 @@ fn is_exercised(entry: &Entry, variant: &Choice) -> bool {
 }
 
 pub fn every_variant_is_the_matter_of_a_task_or_a_line_of_a_rule(entry: &Tested) {
-    let is_unused =
-        |variant: &&Choice| !is_exercised(entry, variant) && !ADDED_LATER.contains(&(entry.about.id, variant.name));
-    let unused = Vec::from_iter(entry.variants().filter(is_unused).map(|variant| variant.name));
+    let unused = Vec::from_iter(entry.variants().filter(|it| !is_exercised(entry, it)).map(|it| it.name));
     println!("without a task or a line: {unused:?}");
     entry.assert_has(Lack::ExerciseForEachVariant, unused.is_empty());
     for variant in unused {

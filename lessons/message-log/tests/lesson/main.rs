@@ -6,4 +6,9 @@ mod practice;
 mod shop;
 mod wipes;
 
-testkit::lesson_tests!(lesson_message_log::ENTRY, lacks {});
+testkit::lesson_tests!(
+    lesson_message_log::ENTRY,
+    lacks {
+        ExerciseForEachVariant: "the three variants of the outbox came after the release, and a new task would change marks",
+    }
+);

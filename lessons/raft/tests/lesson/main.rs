@@ -14,7 +14,9 @@ mod practice;
 mod stories;
 mod why;
 
-testkit::lesson_tests!(lesson_raft::ENTRY, lacks {}; history_judge);
+testkit::lesson_tests!(lesson_raft::ENTRY, lacks {
+    ExerciseForEachVariant: "old-round-counted came after the release, and a new task would change marks",
+}; history_judge);
 
 #[test]
 fn stories_and_solved_tasks_fit_a_phone() {

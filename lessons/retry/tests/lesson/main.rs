@@ -11,7 +11,10 @@ mod practice;
 mod tail;
 mod why;
 
-testkit::lesson_tests!(lesson_retry::ENTRY, lacks {});
+testkit::lesson_tests!(
+    lesson_retry::ENTRY,
+    lacks { ExerciseForEachVariant: "key-in-memory came after the release, and a new task would change marks" }
+);
 
 #[test]
 fn stories_and_solved_tasks_fit_a_phone() {

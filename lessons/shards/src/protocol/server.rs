@@ -117,18 +117,14 @@ impl Shards {
         while disk.applied < server.member.commit_index()
             && let Some(&logged) = disk.raft.log.get(disk.applied + 1)
         {
-            disk.applied += 1;
-            disk.idle_entries = disk.idle_entries << 1 | 1;
+            disk.count_applied();
             let Some(entry) = logged.command else { continue };
             let account = entry.account;
             let before = disk.shard(server.group, account);
             let mut after = before;
             let applied = self.apply(server.group, &mut after, entry);
-            disk.shards[account as usize] = Some(after);
+            disk.store(server.group, account, after);
             server.unlogged[account as usize] = None;
-            if (after.status, after.lock, after.balance) != (before.status, before.lock, before.balance) {
-                disk.idle_entries &= !1;
-            }
             if after.begun != before.begun && server.has_appended(cx.me(), &logged) {
                 disk.began_here[account as usize] = after.begun;
             }

@@ -182,6 +182,21 @@ impl Disk {
         self.shards[account as usize].unwrap_or_else(|| Shard::opening(group, account))
     }
 
+    /// Moves on to the next entry, which is idle unless [`Disk::store`] says otherwise.
+    pub(super) fn count_applied(&mut self) {
+        self.applied += 1;
+        self.idle_entries = self.idle_entries << 1 | 1;
+    }
+
+    /// Keeps what the last applied entry has made of a shard.
+    pub(super) fn store(&mut self, group: Group, account: Account, after: Shard) {
+        let before = self.shard(group, account);
+        if (after.status, after.lock, after.balance) != (before.status, before.lock, before.balance) {
+            self.idle_entries &= !1;
+        }
+        self.shards[account as usize] = Some(after);
+    }
+
     /// Whether the entry is one of the last 64 that were applied, and changed no status, lock or balance.
     pub fn was_idle(&self, index: Index) -> bool {
         self.applied.checked_sub(index).is_some_and(|age| age < 64 && self.idle_entries >> age & 1 == 1)
