@@ -27,7 +27,7 @@ pub fn shown(spec: &Param) -> Param {
         ParamKind::Flag => (ParamKind::Flag, spec.default),
         ParamKind::Span(..) | ParamKind::Rule(_) => unreachable!("no question has such a parameter"),
     };
-    Param { key: spec.key, label: spec.label.clone(), help: spec.help.clone(), kind, default }
+    Param { key: spec.key, label: spec.label.clone(), help: spec.help.clone(), kind, default, when: spec.when }
 }
 
 pub(super) fn both(words: impl Fn(Lang) -> String) -> Text {

@@ -25,6 +25,7 @@ static PARAMS: [Param; 1] = [Param {
     help: Text::new("From and to.", "从到。"),
     kind: ParamKind::Span(1, 500, "ms"),
     default: span(10, 20),
+    when: None,
 }];
 
 /// Numbers from the range, evenly spread; the second series adds x.

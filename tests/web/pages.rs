@@ -389,7 +389,9 @@ async fn one_lesson_and_one_variant_can_be_asked_for() {
 }
 
 static CHOICE: Choice =
-    Choice { value: 1, name: "vote-not-persisted", label: Text::new("Vote not persisted", "选票不落盘") };
+    Choice {
+        value: 1, name: "vote-not-persisted", label: Text::new("Vote not persisted", "选票不落盘"), when: None
+    };
 
 #[wasm_bindgen_test]
 async fn a_variant_says_what_it_breaks_how_it_is_found_and_who_had_it() {

@@ -20,6 +20,7 @@ broken! {
     Variant::NoRelay => {
         id: "no-relay",
         label: ("Only the author repeats a post", "只有作者重发"),
+        when: ["spread" = "relay"],
         settings: ["spread" = "relay"],
         breaks: "agreement",
         found_within_runs: 100,
@@ -45,6 +46,7 @@ broken! {
     Variant::OnePass => {
         id: "one-pass",
         label: ("Looks at held posts only once", "暂存的帖子只检查一遍"),
+        when: ["order" = "fifo" | "causal"],
         breaks: "prompt",
         found_within_runs: 200,
         example_seed: 1,
@@ -52,6 +54,7 @@ broken! {
     Variant::OwnSenderOnly => {
         id: "own-sender-only",
         label: ("Waits only for the author's posts", "只等作者自己的帖子"),
+        when: ["order" = "causal"],
         breaks: "causal",
         found_within_runs: 100,
         example_seed: 1,
@@ -144,14 +147,5 @@ impl Lesson for This {
         let chosen = params.of(&PARAMS);
         let exchange = Micros(12 * chosen.ms("latency_ms").0) + chosen.ms("answer_ms");
         exchange.max(chosen.ms("retry_ms"))
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let Broadcast { spread, order, .. } = Self::protocol(params);
-        match VARIANT_BY_CHOICE.get(value as usize).filter(|_| key == "variant") {
-            Some(Variant::NoRelay) => spread == Spread::Relay,
-            Some(Variant::OnePass) => matches!(order, Order::Fifo | Order::Causal),
-            Some(Variant::OwnSenderOnly) => order == Order::Causal,
-            _ => true,
-        }
     }
 }

@@ -51,6 +51,7 @@ broken! {
     Variant::NoReplay => {
         id: "no-replay",
         label: ("The database forgets its deletes", "数据库不补发删除"),
+        when: ["database_deletes" = "on"],
         settings: ["database_deletes" = "on"],
         breaks: "repair",
         found_within_runs: 300,
@@ -144,8 +145,5 @@ impl Lesson for This {
     fn pace(params: &Params) -> Micros {
         let us = |key| params.ms(&PARAMS, key).0;
         Micros((12 * us("latency_ms")).max(us("resend_ms") / 2).max(us("lease_ms") / 4))
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        (key, value) != ("variant", Variant::NoReplay as i64) || Self::protocol(params).database_deletes
     }
 }

@@ -20,6 +20,7 @@ broken! {
     Variant::NoMarkers => {
         id: "no-markers",
         label: ("All record at once", "所有进程同时记录"),
+        when: ["mode" = "snapshots"],
         settings: ["mode" = "snapshots", "rate" = 2],
         breaks: "snapshot-sums",
         found_within_runs: 20,
@@ -29,6 +30,7 @@ broken! {
     Variant::Unordered => {
         id: "unordered",
         label: ("Channels without order", "信道不保证顺序"),
+        when: ["mode" = "snapshots"],
         settings: ["mode" = "snapshots", "rate" = 2],
         breaks: "snapshot-sums",
         found_within_runs: 20,
@@ -38,6 +40,7 @@ broken! {
     Variant::InPlace => {
         id: "in-place",
         label: ("Writes the checkpoint in place", "原地写入检查点"),
+        when: ["mode" = "checkpoints" | "snapshots"],
         settings: ["gap_ms" = 600],
         breaks: "money",
         found_within_runs: 50,
@@ -46,6 +49,7 @@ broken! {
     Variant::PageBeforeLog => {
         id: "page-before-log",
         label: ("Page before log", "先写数据页，后写日志"),
+        when: ["mode" = "wal"],
         settings: ["mode" = "wal", "flush_ms" = 1000],
         breaks: "wal",
         found_within_runs: 20,
@@ -54,6 +58,7 @@ broken! {
     Variant::SyncRetried => {
         id: "sync-retried",
         label: ("Retries a failed sync", "同步失败后重试"),
+        when: ["mode" = "wal"],
         settings: ["mode" = "wal", "bad_writeback_pct" = 20],
         breaks: "redo-kept",
         found_within_runs: 20,
@@ -63,6 +68,7 @@ broken! {
     Variant::AckBeforeLog => {
         id: "ack-before-log",
         label: ("Answers before the flush", "刷盘之前就答复"),
+        when: ["mode" = "wal"],
         settings: ["mode" = "wal", "flush_ms" = 1000],
         breaks: "durable",
         found_within_runs: 20,
@@ -71,6 +77,7 @@ broken! {
     Variant::RedoBlind => {
         id: "redo-blind",
         label: ("Redoes without checking", "重做时不检查"),
+        when: ["mode" = "wal"],
         settings: ["mode" = "wal"],
         breaks: "recovered-exactly",
         found_within_runs: 20,
@@ -128,14 +135,27 @@ pub static PARAMS: [Param; 16] = [
         label: ("Checkpoint interval", "检查点间隔"),
         help: ("Also the time between snapshots.", "也是快照的间隔。")),
     param!("policy",
-        among ["independent" => ("Independent", "各自独立"), "index" => ("Forced by index", "按编号强制")],
+        among [
+            "independent" => ("Independent", "各自独立"),
+            "index" => ("Forced by index", "按编号强制") when ["mode" = "checkpoints"],
+        ],
         default: "independent",
         label: ("Checkpoint policy", "检查点策略"),
         help: ("A payment with a higher index can force a checkpoint.", "编号更大的付款可以强制保存检查点。")),
-    param!("cut", among ["markers" => ("Markers", "标记"), "colours" => ("Colours", "着色")], default: "markers",
+    param!("cut",
+        among [
+            "markers" => ("Markers", "标记"),
+            "colours" => ("Colours", "着色") when ["mode" = "snapshots"],
+        ],
+        default: "markers",
         label: ("Snapshot rule", "快照规则"),
         help: ("Colours need no ordered channels.", "着色法不要求信道有序。")),
-    param!("edges", among ["all" => ("All pairs", "两两相连"), "ring" => ("One-way ring", "单向环")], default: "all",
+    param!("edges",
+        among [
+            "all" => ("All pairs", "两两相连"),
+            "ring" => ("One-way ring", "单向环") when ["mode" = "checkpoints" | "snapshots"],
+        ],
+        default: "all",
         label: ("Channels", "信道"),
         help: ("A payment needs a channel.", "付款必须经过信道。")),
     param!("latency_ms", 1..=500 "ms", default: 50,
@@ -221,23 +241,5 @@ impl Lesson for This {
     fn pace(params: &Params) -> Micros {
         let bank = Self::protocol(params);
         (bank.resend + bank.resend + bank.restart).max(Micros((bank.gap + bank.cost).0 / 8))
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let mode = Self::protocol(params).mode;
-        // The values are positions among each parameter's choices.
-        const BY_INDEX: i64 = 1;
-        const COLOURS: i64 = 1;
-        const RING: i64 = 1;
-        const NO_MARKERS: i64 = 1;
-        const UNORDERED: i64 = 2;
-        const IN_PLACE: i64 = 3;
-        const FIRST_WAL_VARIANT: i64 = 4;
-        match (key, value) {
-            ("policy", BY_INDEX) => mode == Mode::Checkpoints,
-            ("cut", COLOURS) | ("variant", NO_MARKERS | UNORDERED) => mode == Mode::Snapshots,
-            ("edges", RING) | ("variant", IN_PLACE) => mode != Mode::Wal,
-            ("variant", FIRST_WAL_VARIANT..) => mode == Mode::Wal,
-            _ => true,
-        }
     }
 }

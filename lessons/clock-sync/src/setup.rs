@@ -48,6 +48,7 @@ broken! {
     Variant::NoWait => {
         id: "no-wait",
         label: ("No commit wait", "没有提交等待"),
+        when: ["mode" = "commit"],
         settings: ["mode" = "commit"],
         breaks: "order",
         found_within_runs: 300,
@@ -111,7 +112,7 @@ impl Lesson for This {
     fn protocol(params: &Params) -> ClockSync {
         let chosen = params.of(&PARAMS);
         ClockSync {
-            has_writes: chosen.get("mode") == 1,
+            has_writes: kit::chosen!(params, "mode" = "commit"),
             poll: chosen.ms("poll_ms"),
             allowance_ppm: chosen.get("allowance_ppm") as i32,
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
@@ -126,8 +127,5 @@ impl Lesson for This {
     }
     fn drift_max_ppm(params: &Params) -> Option<i32> {
         Some(Self::protocol(params).allowance_ppm)
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        (key, value) != ("variant", Variant::NoWait as i64) || Self::protocol(params).has_writes
     }
 }

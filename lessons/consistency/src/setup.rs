@@ -20,6 +20,7 @@ broken! {
     Variant::StickyTimer => {
         id: "sticky-timer",
         label: ("A timer in place of the token", "用定时器代替令牌"),
+        when: has_token,
         settings: ["mode" = "eventual", "own_writes" = "on", "ask_every_ms" = 400],
         breaks: "own-writes",
         found_within_runs: 100,
@@ -29,6 +30,7 @@ broken! {
     Variant::TokenOfWrites => {
         id: "token-of-writes",
         label: ("Reads do not raise the token", "读取不更新令牌"),
+        when: has_token,
         settings: ["mode" = "causal", "ask_every_ms" = 400],
         breaks: "causal",
         found_within_runs: 100,
@@ -38,6 +40,7 @@ broken! {
     Variant::TokenInMemory => {
         id: "token-in-memory",
         label: ("The token is kept in memory", "令牌只存在内存里"),
+        when: has_token,
         settings: ["mode" = "causal", "ask_every_ms" = 400],
         breaks: "causal",
         found_within_runs: 300,
@@ -47,6 +50,7 @@ broken! {
     Variant::LocalRead => {
         id: "local-read",
         label: ("Any replica answers reads", "任何副本都直接答复读取"),
+        when: ["mode" = "linearizable"],
         settings: ["mode" = "linearizable", "ask_every_ms" = 400],
         breaks: "linearizable",
         found_within_runs: 100,
@@ -135,6 +139,12 @@ static PARAMS: [Param; 12] = [
     param!("rule", built of RULES),
 ];
 
+/// Whether a client carries a token from one replica to the next.
+fn has_token(params: &Params) -> bool {
+    let Store { level, guarantees, .. } = This::protocol(params);
+    level != Level::Linearizable && (level > Level::Eventual || guarantees.contains(&true))
+}
+
 impl Lesson for This {
     type P = Store;
     const ABOUT: &'static About = &ABOUT;
@@ -176,13 +186,5 @@ impl Lesson for This {
     fn pace(params: &Params) -> Micros {
         let us = |key| params.ms(&PARAMS, key).0;
         Micros((10 * us("latency_ms")).max(us("resend_ms") / 2))
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let Store { level, guarantees, .. } = Self::protocol(params);
-        match VARIANT_BY_CHOICE.get(value as usize).filter(|_| key == "variant") {
-            None | Some(Variant::None) => true,
-            Some(Variant::LocalRead) => level == Level::Linearizable,
-            Some(_) => level != Level::Linearizable && (level > Level::Eventual || guarantees.contains(&true)),
-        }
     }
 }

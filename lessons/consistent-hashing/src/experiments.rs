@@ -4,32 +4,20 @@ use crate::protocol::placement::{Placement, Ring, Scheme, Settings, key_hash};
 use engine::i18n::Text;
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
-use kit::session::{Param, ParamKind, Params};
+use kit::session::{Param, Params};
 
 static JOIN_PARAMS: [Param; 2] = [
-    Param {
-        key: "keys",
-        label: Text::new("Keys", "键数"),
-        help: Text::new("The more keys, the less each trial depends on chance.", "键越多，每次试验的偶然性越小。"),
-        kind: ParamKind::Range(100, 100_000, ""),
-        default: 2_000,
-    },
-    Param {
-        key: "vnodes",
-        label: Text::new("Points per node", "每个节点的点数"),
-        help: Text::new("For the ring and for the ring with bounded loads.", "用于哈希环与有界负载的环。"),
-        kind: ParamKind::Range(1, 1_000, ""),
-        default: 100,
-    },
+    kit::param!("keys", 100..=100_000, default: 2_000,
+        label: ("Keys", "键数"),
+        help: ("The more keys, the less each trial depends on chance.", "键越多，每次试验的偶然性越小。")),
+    kit::param!("vnodes", 1..=1_000, default: 100,
+        label: ("Points per node", "每个节点的点数"),
+        help: ("For the ring and for the ring with bounded loads.", "用于哈希环与有界负载的环。")),
 ];
 
-static SHARE_PARAMS: [Param; 1] = [Param {
-    key: "nodes",
-    label: Text::new("Nodes", "节点数"),
-    help: Text::new("The deviation hardly depends on this number.", "偏差几乎与它无关。"),
-    kind: ParamKind::Range(2, 200, ""),
-    default: 50,
-}];
+static SHARE_PARAMS: [Param; 1] = [kit::param!("nodes", 2..=200, default: 50,
+    label: ("Nodes", "节点数"),
+    help: ("The deviation hardly depends on this number.", "偏差几乎与它无关。"))];
 
 // The series of `hashing-join` are in the order of `Scheme::BY_HASH`.
 const MODULO: usize = 0;

@@ -31,6 +31,7 @@ broken! {
     Variant::OnePoint => {
         id: "one-point",
         label: ("One point per node", "每个节点只有一个点"),
+        when: is_whole_system,
         breaks: "balance",
         found_within_runs: 100,
         example_settings: ["nodes" = 4, "clients" = 1],
@@ -39,6 +40,7 @@ broken! {
     Variant::SameMachine => {
         id: "same-machine",
         label: ("Replicas on one machine", "副本落在同一台机器"),
+        when: is_whole_system,
         breaks: "readable",
         found_within_runs: 1_000,
         example_settings: ["nodes" = 3, "clients" = 1],
@@ -47,6 +49,7 @@ broken! {
     Variant::StaleRouter => {
         id: "stale-router",
         label: ("A router with a stale ring", "路由器使用过时的环"),
+        when: is_whole_system,
         breaks: "readable",
         found_within_runs: 100,
         example_settings: ["nodes" = 3, "clients" = 1],
@@ -55,6 +58,7 @@ broken! {
     Variant::LastNode => {
         id: "last-node",
         label: ("Always the last node", "总是最后一个节点"),
+        when: is_whole_system,
         breaks: "balance",
         found_within_runs: 100,
         example_settings: ["nodes" = 4, "clients" = 1],
@@ -76,7 +80,7 @@ built! {
 /// The lesson's parameters.
 #[rustfmt::skip]
 pub static PARAMS: [Param; 13] = [
-    param!("nodes", 3..=8, default: 5,
+    param!("nodes", 3..=8, default: 5, when: is_whole_system,
         label: ("Storage nodes", "存储节点数"),
         help: ("Members of the ring at the start; two more stand by.", "一开始在环中的节点数，另有两个备用节点。")),
     param!("variant", variants VARIANTS,
@@ -97,22 +101,22 @@ pub static PARAMS: [Param; 13] = [
         default: "ring",
         label: ("Placement", "放置方法"),
         help: ("Decides which node has a key.", "决定一个键归哪个节点。")),
-    param!("vnodes", 1..=256, default: 64,
+    param!("vnodes", 1..=256, default: 64, when: is_whole_system,
         label: ("Points per node", "每个节点的点数"),
         help: (
             "Also called virtual nodes. With V points, shares differ by about 1/√V. But the more points, the more likely it is that any few crashes hit every replica of some keys.",
             "也叫虚拟节点。取 V 个点时，各节点份额的相对偏差约为 1/√V。但点越多，几个节点同时崩溃时，就越可能有键失去全部副本。",
         )),
-    param!("replicas", 1..=3, default: 3,
+    param!("replicas", 1..=3, default: 3, when: is_whole_system,
         label: ("Replicas (R)", "副本数（R）"),
         help: ("Each key is stored on this many different nodes.", "每个键存放在这么多个不同的节点上。")),
-    param!("load_percent", 100..=300 "%", default: 125,
+    param!("load_percent", 100..=300 "%", default: 125, when: is_whole_system,
         label: ("Load factor", "负载系数"),
         help: (
             "With bounded loads, no node owns more than this percentage of the mean, rounded up.",
             "有界负载时，任何节点拥有的键数都不超过平均值的这一百分比（向上取整）。",
         )),
-    param!("clients", 1..=2, default: 1,
+    param!("clients", 1..=2, default: 1, when: is_whole_system,
         label: ("Clients", "客户端数"),
         help: ("Each sends one request at a time.", "每个客户端一次只发一个请求。")),
     param!(latency 1..=30, default: 12),
@@ -131,10 +135,10 @@ pub static PARAMS: [Param; 13] = [
             "virtual-nodes" => ("Virtual nodes", "虚拟节点"),
             "ranges" => ("Key ranges", "键的范围"),
         ],
-        default: "usual",
+        default: "usual", when: is_whole_system,
         label: ("Story", "故事"),
         help: ("Chooses the cards and the questions. The system is the same.", "只决定卡片和问题，系统不变。")),
-    param!("ring", 0..=65_535, default: 0,
+    param!("ring", 0..=65_535, default: 0, when: is_whole_system,
         label: ("Ring number", "环的编号"),
         help: (
             "It is hashed with the nodes' names, so each number gives other points.",
@@ -161,6 +165,11 @@ pub fn is_ranges_story(params: &Params) -> bool {
 /// Whether the story is `virtual-nodes`.
 pub fn is_virtual_nodes_story(params: &Params) -> bool {
     has(params, given!["story" = "virtual-nodes"]) && !is_ranges_story(params)
+}
+
+/// Whether the run goes beyond the first part, whose nodes and keys are fixed.
+fn is_whole_system(params: &Params) -> bool {
+    !has(params, IDEA)
 }
 
 impl Lesson for HashingLesson {
@@ -222,15 +231,6 @@ impl Lesson for HashingLesson {
         let Micros(mean) = params.ms(&PARAMS, "latency_ms");
         let latency = Latency::Uniform(Micros(mean / 2), Micros(mean + mean / 2));
         WorldConfig { seed, link: LinkSettings::with_latency(latency) }
-    }
-    /// The first story's system has fixed sizes, and `modulo` is its only broken variant.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        match key {
-            _ if !has(params, IDEA) => true,
-            "variant" => value <= Variant::Modulo as i64,
-            "nodes" | "vnodes" | "replicas" | "load_percent" | "clients" | "story" | "ring" => false,
-            _ => true,
-        }
     }
     /// The time until a crash is noticed and the ring has changed.
     fn pace(params: &Params) -> Micros {

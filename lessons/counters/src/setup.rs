@@ -20,6 +20,7 @@ broken! {
     Variant::PlainLww => {
         id: "plain-lww",
         label: ("The last writer wins", "最后写入者胜"),
+        when: ["mode" = "state"],
         breaks: "no-lost-add",
         found_within_runs: 20,
         example_settings: ["nodes" = 2],
@@ -28,6 +29,7 @@ broken! {
     Variant::MergeAdds => {
         id: "merge-adds",
         label: ("The merge adds", "合并时相加"),
+        when: ["mode" = "state" | "delta"],
         breaks: "never-over",
         found_within_runs: 20,
         example_settings: ["nodes" = 2],
@@ -36,6 +38,7 @@ broken! {
     Variant::OneMap => {
         id: "one-map",
         label: ("One number per slot", "每个槽位只有一个数"),
+        when: ["mode" = "state" | "delta"],
         breaks: "no-lost-add",
         found_within_runs: 20,
         example_settings: ["nodes" = 2],
@@ -52,6 +55,7 @@ broken! {
     Variant::SlotForgotten => {
         id: "slot-forgotten",
         label: ("Own slot only in memory", "自己的槽位只在内存中"),
+        when: ["mode" = "state" | "delta"],
         breaks: "no-lost-add",
         found_within_runs: 20,
         example_settings: ["nodes" = 2],
@@ -60,6 +64,7 @@ broken! {
     Variant::OpsUndeduped => {
         id: "ops-undeduped",
         label: ("No check for duplicates", "操作不去重"),
+        when: ["mode" = "op"],
         settings: ["mode" = "op"],
         breaks: "never-over",
         found_within_runs: 20,
@@ -70,7 +75,7 @@ broken! {
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
-    rule "merge" {
+    rule "merge", when: ["mode" = "state"] {
         line "sum" => { role: Wrong, if_included: Variant::MergeAdds }
         line "larger" => { role: Needed, if_left_out: Variant::KnownKept }
         line "theirs" => { role: Wrong, if_included: Variant::Overwrites }
@@ -78,7 +83,7 @@ built! {
         line "equal" => { role: Idle, if_included: Variant::EqualSkipped }
         line "new" => { role: Needed, if_left_out: Variant::NewIgnored }
     }
-    rule "count" {
+    rule "count", when: ["mode" = "state"] {
         line "disk" => { role: Needed, if_left_out: Variant::SlotForgotten }
         line "zero" => { role: Idle, if_included: Variant::ZeroSkipped }
         line "minus" => { role: Needed, if_left_out: Variant::OneMap }
@@ -106,14 +111,23 @@ static PARAMS: [Param; 13] = [
     param!("variant", variants VARIANTS,
         help: ("Breaks one rule to show its purpose.", "破坏一条规则，看看它的作用。")),
     param!("gossip",
-        among ["push" => ("Push", "推"), "pull" => ("Pull", "拉"), "both" => ("Push and pull", "推拉结合")],
+        among [
+            "push" => ("Push", "推"),
+            "pull" => ("Pull", "拉") when ["mode" = "state"],
+            "both" => ("Push and pull", "推拉结合") when ["mode" = "state"],
+        ],
         default: "push",
         label: ("Gossip direction", "Gossip 方向"),
         help: (
             "A replica sends its state, asks for a peer's state, or does both.",
             "副本发送自己的状态、索取对方的状态，或两者都做。",
         )),
-    param!("fan", among ["one" => ("One at random", "随机一个"), "all" => ("All", "全部")], default: "one",
+    param!("fan",
+        among [
+            "one" => ("One at random", "随机一个"),
+            "all" => ("All", "全部") when ["mode" = "state" | "delta"],
+        ],
+        default: "one",
         label: ("Peers per round", "每轮联系的副本"),
         help: ("Contacting all peers is faster, but takes more messages.", "联系全部副本传播更快，但消息更多。")),
     param!("gossip_ms", 50..=10_000 "ms", default: 500,
@@ -125,8 +139,8 @@ static PARAMS: [Param; 13] = [
     param!("lies",
         among [
             "none" => ("None", "无"),
-            "flips" => ("Flipped bits", "比特翻转"),
-            "all" => ("Flipped bits and invented counts", "比特翻转与捏造计数"),
+            "flips" => ("Flipped bits", "比特翻转") when ["mode" = "state" | "delta"],
+            "all" => ("Flipped bits and invented counts", "比特翻转与捏造计数") when ["mode" = "state" | "delta"],
         ],
         default: "none",
         label: ("False messages", "错误消息"),
@@ -134,7 +148,7 @@ static PARAMS: [Param; 13] = [
             "Adds these faults to each replica's menu and to the search. The algorithm assumes that they never happen.",
             "把这些故障加入副本的菜单和自动搜索。算法假定它们不会发生。",
         )),
-    param!("checksum", flag, default: 0,
+    param!("checksum", flag, default: 0, when: ["mode" = "state" | "delta"],
         label: ("Checksums", "校验和"),
         help: ("A replica discards any state or delta with a wrong checksum.", "副本丢弃校验和不符的状态或增量。")),
     param!(latency 1..=1_000, default: 40),
@@ -169,9 +183,9 @@ impl Lesson for This {
             replicas: chosen.count("nodes"),
             clients: chosen.count("clients"),
             gossip: chosen.place("gossip", &Gossip::ALL),
-            to_all: chosen.get("fan") == 1,
+            to_all: kit::chosen!(params, "fan" = "all"),
             gossip_every: chosen.ms("gossip_ms"),
-            subtracts: chosen.get("kind") == 1,
+            subtracts: kit::chosen!(params, "kind" = "pn"),
             checksum: chosen.is_on("checksum"),
             lies: chosen.count("lies"),
             retry_after: round_trip_max(params) + Micros::from_ms(300),
@@ -187,19 +201,6 @@ impl Lesson for This {
     /// An update takes about four rounds to reach every replica.
     fn pace(params: &Params) -> Micros {
         Micros(4 * params.ms(&PARAMS, "gossip_ms").max(round_trip_max(params)).0)
-    }
-
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let mode = Self::protocol(params).mode;
-        match key {
-            _ if value == 0 => true,
-            "variant" if value == Variant::RetriesElsewhere as i64 => true,
-            "variant" if value == Variant::PlainLww as i64 => mode == Mode::State,
-            "variant" if value == Variant::OpsUndeduped as i64 => mode == Mode::Op,
-            "variant" | "fan" | "lies" | "checksum" => mode != Mode::Op,
-            "gossip" | "rule" => mode == Mode::State,
-            _ => true,
-        }
     }
 }
 

@@ -50,6 +50,7 @@ broken! {
     Variant::IgnoresKey => {
         id: "ignores-key",
         label: ("The provider ignores the key", "支付方忽略幂等键"),
+        when: ["key" = "on"],
         settings: [BOUNDED; "crowd" = "off"],
         breaks: "once",
         found_within_runs: 100,
@@ -58,6 +59,7 @@ broken! {
     Variant::IgnoresLease => {
         id: "ignores-lease",
         label: ("The primary ignores its lease", "主库无视租约"),
+        when: has_fencing,
         settings: [FENCED;],
         breaks: "one-primary",
         found_within_runs: 100,
@@ -218,6 +220,10 @@ fn design(params: &Params) -> Design {
     }
 }
 
+fn has_fencing(params: &Params) -> bool {
+    design(params).has_fencing
+}
+
 impl Lesson for This {
     type P = Shop;
     const ABOUT: &'static About = &ABOUT;
@@ -250,16 +256,10 @@ impl Lesson for This {
         kit::world(seed, Micros::from_ms(10))
     }
     fn drift_max_ppm(params: &Params) -> Option<i32> {
-        design(params).has_fencing.then_some(DRIFT_MAX_PPM)
+        has_fencing(params).then_some(DRIFT_MAX_PPM)
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
         let Ok(changed) = params.with(&PARAMS, key, value) else { return false };
-        const IGNORES_KEY: i64 = 1;
-        const IGNORES_LEASE: i64 = 2;
-        match (key, value) {
-            ("variant", IGNORES_KEY) => design(params).has_key,
-            ("variant", IGNORES_LEASE) => design(params).has_fencing,
-            _ => !Choices::of(&changed).unmet().any(|need| need.choice.param().key == key),
-        }
+        params.offers(&PARAMS, key, value) && !Choices::of(&changed).unmet().any(|need| need.choice.param().key == key)
     }
 }

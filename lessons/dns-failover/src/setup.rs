@@ -36,6 +36,7 @@ broken! {
     Variant::FailClosed => {
         id: "fail-closed",
         label: ("No healthy site, no address", "没有健康站点就不给地址"),
+        when: ["mode" = "failover" | "crowd"],
         settings: ["checkers" = 1, "fails" = 1],
         breaks: "never-empty",
         found_within_runs: 30,
@@ -44,6 +45,7 @@ broken! {
     Variant::OldVerdictWins => {
         id: "old-verdict-wins",
         label: ("Accepts an outdated verdict", "接受过时的判定"),
+        when: ["mode" = "failover" | "crowd"],
         settings: ["checkers" = 1, "probe_s" = 1, "latency_ms" = 400],
         breaks: "newest-verdict",
         found_within_runs: 200,
@@ -88,12 +90,12 @@ built! {
 
 /// The interval between probes.
 #[rustfmt::skip]
-pub const PROBE: Param = param!("probe_s", 1..=60 "s", default: 10,
+pub const PROBE: Param = param!("probe_s", 1..=60 "s", default: 10, when: ["mode" = "failover" | "crowd"],
     label: ("Probe interval", "探测间隔"),
     help: ("Each checker probes both sites this often.", "每个检查器按此间隔探测两个站点。"));
 /// The failure threshold.
 #[rustfmt::skip]
-pub const FAILS: Param = param!("fails", 1..=10, default: 3,
+pub const FAILS: Param = param!("fails", 1..=10, default: 3, when: ["mode" = "failover" | "crowd"],
     label: ("Failure threshold", "失败阈值"),
     help: ("This many failed probes in a row make a site unhealthy.", "探测连续失败这么多次，站点即为不健康。"));
 
@@ -116,24 +118,24 @@ static PARAMS: [Param; 24] = [
     param!("ttl_s", 0..=3_600 "s", default: 45,
         label: ("Time to live (TTL)", "生存时间（TTL）"),
         help: ("A cache may keep an address for this long.", "地址可以缓存这么久。")),
-    param!("users", 1..=6, default: 3,
+    param!("users", 1..=6, default: 3, when: ["mode" = "failover" | "zone"],
         label: ("Users", "用户数"),
         help: ("Each user always asks the same resolver.", "每个用户总是询问同一个解析器。")),
-    param!("resolvers", 1..=3, default: 2,
+    param!("resolvers", 1..=3, default: 2, when: ["mode" = "failover" | "zone"],
         label: ("Resolvers", "解析器数"),
         help: ("Each resolver has its own cache.", "每个解析器都有自己的缓存。")),
     param!("secondaries", 0..=2, default: 1,
         label: ("Secondaries", "辅服务器数"),
         help: ("These name servers copy the records of N1.", "这些域名服务器复制 N1 的记录。")),
-    param!("checkers", 1..=5, default: 3,
+    param!("checkers", 1..=5, default: 3, when: ["mode" = "failover" | "crowd"],
         label: ("Checkers", "检查器数"),
         help: ("The checkers take turns probing the sites.", "各检查器轮流探测站点。")),
     PROBE,
     FAILS,
-    param!("rises", 1..=10, default: 3,
+    param!("rises", 1..=10, default: 3, when: ["mode" = "failover" | "crowd"],
         label: ("Recovery threshold", "恢复阈值"),
         help: ("This many successful probes in a row make a site healthy.", "探测连续成功这么多次，站点即为健康。")),
-    param!("probe_timeout_s", 1..=10 "s", default: 2,
+    param!("probe_timeout_s", 1..=10 "s", default: 2, when: ["mode" = "failover" | "crowd"],
         label: ("Probe timeout", "探测超时"),
         help: (
             "An unanswered probe fails after this time, or at the next probe.",
@@ -141,7 +143,7 @@ static PARAMS: [Param; 24] = [
         )),
     param!("agree",
         among ["few" => ("Over 18 %", "超过 18%"), "majority" => ("A majority", "多数"), "all" => ("All", "全部")],
-        default: "few",
+        default: "few", when: ["mode" = "failover" | "crowd"],
         label: ("Checkers needed", "所需检查器"),
         help: ("This share of the checkers must call a site healthy.", "判定站点健康的检查器须达到此比例。")),
     param!("ask_every_s", 0..=60 "s", default: 5,
@@ -161,7 +163,7 @@ static PARAMS: [Param; 24] = [
             "Resolvers use an expired address if no name server answers.",
             "域名服务器都不应答时，解析器使用过期的地址。",
         )),
-    param!("max_stale_s", 1..=259_200 "s", default: 86_400,
+    param!("max_stale_s", 1..=259_200 "s", default: 86_400, when: ["stale" = "on"],
         label: ("Stale limit", "陈旧期限"),
         help: ("An expired address stays usable for this long.", "地址过期后还能使用这么久。")),
     param!("recheck_s", 1..=300 "s", default: 30,
@@ -173,7 +175,7 @@ static PARAMS: [Param; 24] = [
     param!("retry_s", 1..=900 "s", default: 5,
         label: ("Zone retry", "区域重试间隔"),
         help: ("A secondary repeats a failed refresh this often.", "辅服务器按此间隔重试失败的刷新。")),
-    param!("expire_s", 1..=86_400 "s", default: 40,
+    param!("expire_s", 1..=86_400 "s", default: 40, when: ["mode" = "zone"],
         label: ("Zone expiry", "区域过期时间"),
         help: ("A copy stays valid for this long after a refresh.", "副本在刷新后的这段时间内有效。")),
     param!("minimum_s", 0..=3_600 "s", default: 60,
@@ -273,17 +275,5 @@ impl Lesson for This {
         let layers = 1 + u32::from(dns.app_cache == AppCache::Anew);
         let cached = Micros::from_s((layers * dns.ttl_s.max(dns.min_ttl_s)).max(dns.recheck_s).into());
         Micros((dns.detection() + dns.refresh.max(dns.retry) + cached + dns.ask_every).0 / 12)
-    }
-
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let has_checkers = mode(params) != Mode::Zone;
-        match key {
-            "checkers" | "probe_s" | "fails" | "rises" | "probe_timeout_s" | "agree" => has_checkers,
-            "variant" => has_checkers || ![Variant::FailClosed as i64, Variant::OldVerdictWins as i64].contains(&value),
-            "expire_s" => !has_checkers,
-            "users" | "resolvers" => mode(params) != Mode::Crowd,
-            "max_stale_s" => params.is_on(&PARAMS, "stale"),
-            _ => true,
-        }
     }
 }

@@ -20,6 +20,7 @@ broken! {
     Variant::OneProposal => {
         id: "one-proposal",
         label: ("One proposal decides", "一个提议就能决定"),
+        when: ["mode" = "rounds"],
         settings: ["mode" = "rounds", "tie" = "zero"],
         breaks: "agreement",
         found_within_runs: 500,
@@ -28,6 +29,7 @@ broken! {
     Variant::Forgets => {
         id: "forgets",
         label: ("Forgets its round in a crash", "崩溃后忘记轮次"),
+        when: ["mode" = "rounds"],
         settings: ["mode" = "rounds", "tie" = "zero"],
         breaks: "agreement",
         found_within_runs: 1_000,
@@ -120,8 +122,5 @@ impl Lesson for This {
     fn pace(params: &Params) -> Micros {
         let Consensus { mode, timeout, repeat_after, .. } = Self::protocol(params);
         if mode == Mode::Timeout { timeout.max(repeat_after) } else { repeat_after }
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        key != VARIANT || value == 0 || Self::protocol(params).mode == Mode::Rounds
     }
 }

@@ -6,7 +6,7 @@ use crate::protocol::{Accrual, Distribution, Heartbeat, Swim, Variant};
 use crate::{view, words};
 use engine::i18n::Text;
 use engine::sim::{Latency, Micros, WorldConfig};
-use kit::session::{About, Built, Lesson, Param, Params, Role, Rows, Stage};
+use kit::session::{About, Lesson, Param, Params, Role, Rows, Stage};
 use kit::{broken, built, param};
 
 /// The lesson's entry on the map.
@@ -23,6 +23,7 @@ broken! {
     Variant::BlamesOwnPause => {
         id: "blames-own-pause",
         label: ("Blames others for its own pause", "把自己的停顿算在别人头上"),
+        when: ["scheme" = "monitor"],
         breaks: "calm",
         found_within_runs: 100,
         example_settings: ["nodes" = 2],
@@ -31,6 +32,7 @@ broken! {
     Variant::WallClock => {
         id: "wall-clock",
         label: ("Measures silence by the wall clock", "用日历时钟计量静默"),
+        when: ["scheme" = "monitor"],
         breaks: "calm",
         found_within_runs: 100,
         example_settings: ["nodes" = 2],
@@ -39,6 +41,7 @@ broken! {
     Variant::LateCounts => {
         id: "late-counts",
         label: ("Counts late heartbeats from their arrival", "迟到的心跳从到达时算起"),
+        when: ["scheme" = "monitor", "mode" = "fixed"],
         settings: ["latency_ms" = 80],
         breaks: "in-time",
         found_within_runs: 100,
@@ -48,6 +51,7 @@ broken! {
     Variant::ActsInDoubt => {
         id: "acts-in-doubt",
         label: ("Acts although it may be cut off", "自身可能被隔离仍下命令"),
+        when: ["scheme" = "monitor"],
         settings: ["act" = "on"],
         breaks: "no-order-in-doubt",
         found_within_runs: 100,
@@ -57,6 +61,7 @@ broken! {
     Variant::OutagesCount => {
         id: "outages-count",
         label: ("Takes outages for normal", "把中断当作常态"),
+        when: learns,
         settings: ["mode" = "phi"],
         breaks: "in-time",
         found_within_runs: 100,
@@ -66,6 +71,7 @@ broken! {
     Variant::StaleAliveDropped => {
         id: "stale-alive-dropped",
         label: ("Never tells the accused", "不把指控告诉被指控者"),
+        when: ["scheme" = "swim"],
         settings: ["scheme" = "swim"],
         breaks: "views-agree",
         found_within_runs: 100,
@@ -77,7 +83,7 @@ broken! {
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
     // Delays that vary much, so that a late heartbeat can hide a crash.
-    rule "suspect", search_settings: ["latency_ms" = 80] {
+    rule "suspect", when: ["scheme" = "monitor", "mode" = "fixed"], search_settings: ["latency_ms" = 80] {
         line "one" => { role: Wrong, if_included: Variant::OneIsEnough }
         line "pause" => { role: Needed, if_left_out: Variant::BlamesOwnPause }
         line "trusted" => { role: Idle, if_included: Variant::OnlyTrusted }
@@ -85,17 +91,17 @@ built! {
         line "forever" => { role: Wrong, if_included: Variant::NeverForgives }
         line "clock" => { role: Needed, if_left_out: Variant::WallClock }
     }
-    rule "order", search_settings: ["missed" = 1] {
+    rule "order", when: ["scheme" = "monitor", "mode" = "fixed"], search_settings: ["missed" = 1] {
         line "expires" => { role: Wrong, if_included: Variant::DoubtExpires }
         line "nobody" => { role: Idle, if_included: Variant::NeedsOneTrusted }
         line "majority" => { role: Needed, if_left_out: Variant::ActsInDoubt }
     }
-    rule "learn", search_settings: ["nodes" = 2, "missed" = 4] {
+    rule "learn", when: learns, search_settings: ["nodes" = 2, "missed" = 4] {
         line "negative" => { role: Idle, if_included: Variant::SkipsNegative }
         line "outage" => { role: Needed, if_left_out: Variant::OutagesCount }
         line "shorter" => { role: Wrong, if_included: Variant::OnlyShorter }
     }
-    rule "merge" {
+    rule "merge", when: ["scheme" = "swim"] {
         line "equal" => { role: Wrong, if_included: Variant::EqualClears }
         line "higher" => { role: Needed, if_left_out: Variant::NeverCleared }
         line "known" => { role: Idle, if_included: Variant::SkipsKnown }
@@ -108,6 +114,7 @@ built! {
 #[rustfmt::skip]
 pub static PARAMS: [Param; 22] = [
     param!("mode", among ["fixed" => ("Fixed", "固定"), "phi" => ("Learned (φ)", "学习得到（φ）")], default: "fixed",
+        when: ["scheme" = "monitor"],
         label: ("Timeout", "超时"),
         help: (
             "The monitor always waits equally long, or learns from earlier heartbeats how long to wait.",
@@ -124,10 +131,10 @@ pub static PARAMS: [Param; 22] = [
             "Leaves out one rule of the detector, so that you can see what it is for.",
             "去掉检测器的一条规则，看看它为何存在。",
         )),
-    param!("interval_ms", 20..=2_000 "ms", default: 100,
+    param!("interval_ms", 20..=2_000 "ms", default: 100, when: ["scheme" = "monitor"],
         label: ("Heartbeat interval", "心跳间隔"),
         help: ("The time between two heartbeats of a server.", "一台服务器两次心跳之间的时间。")),
-    param!("missed", 1..=10, default: 3,
+    param!("missed", 1..=10, default: 3, when: ["scheme" = "monitor"],
         label: ("Missing heartbeats", "缺失的心跳数"),
         help: (
             "A server is suspected when this many heartbeats in a row are missing.",
@@ -139,16 +146,16 @@ pub static PARAMS: [Param; 22] = [
             "With uniform delays, each message takes between ½ and 1½ times this.",
             "均匀分布时，实际延迟在其一半到一倍半之间。",
         )),
-    param!("threshold", one of [1, 2, 3, 5, 8, 12], default: 8,
+    param!("threshold", one of [1, 2, 3, 5, 8, 12], default: 8, when: learns,
         label: ("Learned: threshold of φ", "学习得到：φ 的阈值"),
         help: ("A server is suspected when its φ reaches this value.", "服务器的 φ 达到这个值时，就会被怀疑。")),
-    param!("window", 10..=1_000, default: 20,
+    param!("window", 10..=1_000, default: 20, when: learns,
         label: ("Learned: intervals remembered", "学习得到：记住的间隔数"),
         help: (
             "The monitor learns from this many intervals between heartbeats of each server.",
             "监控器从每台服务器最近这么多次心跳间隔中学习。",
         )),
-    param!("act", flag, default: 0,
+    param!("act", flag, default: 0, when: ["scheme" = "monitor"],
         label: ("Stop suspected servers", "停掉被怀疑的服务器"),
         help: (
             "The monitor orders suspected servers to stop, so that others can take over.",
@@ -163,7 +170,7 @@ pub static PARAMS: [Param; 22] = [
             "Servers send heartbeats to a monitor, or they probe each other.",
             "服务器向监控器发送心跳，或者互相探测。",
         )),
-    param!("monitors", 1..=2, default: 1,
+    param!("monitors", 1..=2, default: 1, when: ["scheme" = "monitor"],
         label: ("Monitors", "监控器数"),
         help: ("Each monitor judges on its own, so two can disagree.", "每个监控器独立判断，因此两者可能意见不一。")),
     param!("delays",
@@ -180,31 +187,31 @@ pub static PARAMS: [Param; 22] = [
             "logistic" => ("Logistic (Akka)", "逻辑斯谛近似（Akka）"),
             "exponential" => ("Exponential (Cassandra)", "指数分布（Cassandra）"),
         ],
-        default: "exact",
+        default: "exact", when: learns,
         label: ("Learned: assumed distribution", "学习得到：假定的分布"),
         help: (
             "The same threshold gives a different timeout for each distribution.",
             "同一个阈值，在不同的分布下对应不同的超时。",
         )),
-    param!("deviation_ms", 0..=200 "ms", default: 10,
+    param!("deviation_ms", 0..=200 "ms", default: 10, when: learns,
         label: ("Learned: minimum deviation", "学习得到：最小标准差"),
         help: ("The monitor assumes that intervals vary at least this much.", "监控器假定间隔的波动不小于这个值。")),
-    param!("period_ms", 100..=2_000 "ms", default: 500,
+    param!("period_ms", 100..=2_000 "ms", default: 500, when: ["scheme" = "swim"],
         label: ("Probe period", "探测周期"),
         help: ("Each member probes one other member in this time.", "每个成员在这段时间内探测另一个成员。")),
-    param!("ack_ms", 10..=1_000 "ms", default: 150,
+    param!("ack_ms", 10..=1_000 "ms", default: 150, when: ["scheme" = "swim"],
         label: ("Wait for a direct answer", "等待直接答复的时间"),
         help: ("A member then asks helpers, unless the period is over.", "此后如果周期尚未结束，成员就请求协助。")),
-    param!("helpers", 0..=5, default: 3,
+    param!("helpers", 0..=5, default: 3, when: ["scheme" = "swim"],
         label: ("Helpers", "协助者数"),
         help: ("This many members are asked to ping a silent target.", "请这么多成员代为探测没有答复的目标。")),
-    param!("retransmit", 1..=6, default: 3,
+    param!("retransmit", 1..=6, default: 3, when: ["scheme" = "swim"],
         label: ("Repeats of gossip", "流言的转发次数"),
         help: (
             "A member passes on each change this often, or twice as often in a group of ten or more.",
             "成员把每项变化转发这么多次；成员数达到十个时次数加倍。",
         )),
-    param!("suspicion", 1..=10, default: 3,
+    param!("suspicion", 1..=10, default: 3, when: ["scheme" = "swim"],
         label: ("Periods to refute", "可供反驳的周期数"),
         help: (
             "After this many periods, a suspect is declared faulty. Groups of more than ten wait a little longer.",
@@ -212,7 +219,7 @@ pub static PARAMS: [Param; 22] = [
         )),
     param!("order",
         among ["shuffle" => ("Shuffled rounds", "洗牌后轮流"), "random" => ("Random", "随机")],
-        default: "shuffle",
+        default: "shuffle", when: ["scheme" = "swim"],
         label: ("Order of probes", "探测顺序"),
         help: (
             "A round visits every member once. Random choices can miss a member for a long time.",
@@ -225,33 +232,28 @@ pub static PARAMS: [Param; 22] = [
         )),
 ];
 
-// Values of parameters: each is the position of a choice in `PARAMS` or in `broken!`.
-const MODE_PHI: i64 = 1;
-const SCHEME_SWIM: i64 = 1;
-const ORDER_SHUFFLE: i64 = 0;
-const DELAYS_EXPONENTIAL: i64 = 1;
-const CORRECT: i64 = 0;
-const LATE_COUNTS: i64 = 3;
-const OUTAGES_COUNT: i64 = 5;
-const STALE_ALIVE_DROPPED: i64 = 6;
-
 /// The choices of the parameter `cdf`.
 const DISTRIBUTIONS: [Distribution; 3] = [Distribution::Normal, Distribution::Logistic, Distribution::Exponential];
 
 /// The settings of SWIM, if it is chosen.
 fn swim(params: &Params) -> Option<Swim> {
     let chosen = params.of(&PARAMS);
-    (chosen.get("scheme") == SCHEME_SWIM).then(|| Swim {
+    (kit::chosen!(params, "scheme" = "swim")).then(|| Swim {
         members: chosen.count("nodes").max(3),
         period: chosen.ms("period_ms"),
         ack_timeout: chosen.ms("ack_ms"),
         helpers: chosen.count("helpers"),
         retransmit: chosen.count("retransmit"),
         suspicion: chosen.count("suspicion"),
-        shuffles: chosen.get("order") == ORDER_SHUFFLE,
+        shuffles: kit::chosen!(params, "order" = "shuffle"),
         in_step: false,
         variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
     })
+}
+
+/// Whether a monitor learns its timeout from the gaps between heartbeats.
+fn learns(params: &Params) -> bool {
+    kit::chosen!(params, "scheme" = "monitor") && kit::chosen!(params, "mode" = "phi")
 }
 
 impl Lesson for HeartbeatLesson {
@@ -283,7 +285,7 @@ impl Lesson for HeartbeatLesson {
             swim: None,
             interval: chosen.ms("interval_ms"),
             missed: chosen.count("missed"),
-            accrual: (chosen.get("mode") == MODE_PHI).then(|| Accrual {
+            accrual: (kit::chosen!(params, "mode" = "phi")).then(|| Accrual {
                 threshold: chosen.count("threshold"),
                 window: chosen.count("window"),
                 least_deviation: chosen.ms("deviation_ms"),
@@ -297,24 +299,6 @@ impl Lesson for HeartbeatLesson {
     fn roles(params: &Params) -> &'static [Role] {
         swim(params).map_or(Self::ROLES, |_| &[])
     }
-    /// Most settings apply to only some of the detectors.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let is_swim = swim(params).is_some();
-        let learns = !is_swim && params.get(&PARAMS, "mode") == MODE_PHI;
-        match key {
-            "variant" if is_swim => matches!(value, CORRECT | STALE_ALIVE_DROPPED),
-            "variant" => value != STALE_ALIVE_DROPPED && value != if learns { LATE_COUNTS } else { OUTAGES_COUNT },
-            "threshold" | "window" | "cdf" | "deviation_ms" => learns,
-            "mode" | "monitors" | "interval_ms" | "missed" | "act" => !is_swim,
-            "period_ms" | "ack_ms" | "helpers" | "retransmit" | "suspicion" | "order" => is_swim,
-            "rule" => Built::of(&RULES, value).is_none_or(|built| match built.rule.id {
-                "merge" => is_swim,
-                "learn" => learns,
-                _ => !is_swim && !learns,
-            }),
-            _ => true,
-        }
-    }
     fn always_had_right_timers(params: &Params) -> bool {
         swim(params).is_some() || !params.edition(&PARAMS).is_first()
     }
@@ -322,7 +306,7 @@ impl Lesson for HeartbeatLesson {
         let chosen = params.of(&PARAMS);
         let mean = chosen.ms("latency_ms");
         let mut config = kit::world(seed, mean);
-        if chosen.get("delays") == DELAYS_EXPONENTIAL {
+        if kit::chosen!(params, "delays" = "exponential") {
             config.link.latency = Latency::Exponential(Micros::ZERO, mean);
         }
         config

@@ -20,6 +20,7 @@ broken! {
     Variant::BlackHole => {
         id: "black-hole",
         label: ("Trusts probes alone", "只相信探测"),
+        when: has_checks,
         settings: ["mode" = "health"],
         breaks: "errors-bounded",
         found_within_runs: 50,
@@ -28,6 +29,7 @@ broken! {
     Variant::EjectsEveryone => {
         id: "ejects-everyone",
         label: ("Ejects without a limit", "无限制地摘除"),
+        when: has_checks,
         settings: ["mode" = "health", "nodes" = 3, "rate" = 8, "cold" = 1, "orders_pct" = 80],
         breaks: "capped",
         found_within_runs: 50,
@@ -36,6 +38,7 @@ broken! {
     Variant::DeepCheck => {
         id: "deep-check",
         label: ("Deep probes, no panic mode", "深层探测且无恐慌模式"),
+        when: has_checks,
         settings: ["mode" = "health", "nodes" = 3, "rate" = 8, "cold" = 1, "inter_ms" = 500],
         breaks: "never-nobody",
         found_within_runs: 50,
@@ -44,6 +47,7 @@ broken! {
     Variant::NoSlowStart => {
         id: "no-slow-start",
         label: ("Full weight at once", "立即恢复全部权重"),
+        when: has_checks,
         settings: ["mode" = "health", "policy" = "round-robin"],
         breaks: "no-flood",
         found_within_runs: 50,
@@ -61,6 +65,7 @@ broken! {
     Variant::Pardons => {
         id: "pardons",
         label: ("A passed probe ends an ejection", "探测通过即结束摘除"),
+        when: has_checks,
         settings: ["mode" = "health"],
         breaks: "errors-bounded",
         found_within_runs: 50,
@@ -69,6 +74,7 @@ broken! {
     Variant::StartsOver => {
         id: "starts-over",
         label: ("Round robin starts over", "轮询从头开始"),
+        when: ["mode" = "spread"],
         settings: ["policy" = "round-robin"],
         breaks: "turns-kept",
         found_within_runs: 50,
@@ -109,7 +115,7 @@ const POLICY: Param = param!("policy",
 #[rustfmt::skip]
 const CHECK: Param = param!("check",
     among ["off" => ("off", "关闭"), "shallow" => ("shallow", "浅层"), "deep" => ("deep", "深层")],
-    default: "shallow",
+    default: "shallow", when: has_checks,
     label: ("Probes", "探测"),
     help: ("A deep probe also tests the database.", "深层探测还会检查数据库。"));
 
@@ -158,38 +164,38 @@ pub static PARAMS: [Param; 28] = [
         label: ("Slowdown after a restart", "重启后的减速倍数"),
         help: ("Empty caches slow a server for 5 s.", "缓存为空，服务器会变慢 5 秒。")),
     param!(latency 1..=50, default: 10),
-    param!("report_ms", 100..=20_000 "ms", default: 10_000,
+    param!("report_ms", 100..=20_000 "ms", default: 10_000, when: ["variant" = "stale-load"],
         label: ("Report interval", "报告间隔"),
         help: ("The time between load reports.", "两次负载报告之间的时间。")),
     CHECK,
-    param!("inter_ms", 500..=10_000 "ms", default: 2_000,
+    param!("inter_ms", 500..=10_000 "ms", default: 2_000, when: has_checks,
         label: ("Probe interval", "探测间隔"),
         help: ("A probe times out after 1 s.", "探测在 1 秒后超时。")),
-    param!("fall", 1..=5, default: 3,
+    param!("fall", 1..=5, default: 3, when: has_checks,
         label: ("Failed probes", "探测失败次数"),
         help: ("This many in a row mark a server down.", "连续达到此次数，服务器下线。")),
-    param!("rise", 1..=5, default: 2,
+    param!("rise", 1..=5, default: 2, when: has_checks,
         label: ("Passed probes", "探测通过次数"),
         help: ("This many in a row mark a server up.", "连续达到此次数，服务器上线。")),
-    param!("passive", flag, default: 1,
+    param!("passive", flag, default: 1, when: has_checks,
         label: ("Passive check", "被动检查"),
         help: ("Five failed requests in a row eject a server.", "连续五个请求失败，就摘除服务器。")),
-    param!("base_s", 1..=30 "s", default: 5,
+    param!("base_s", 1..=30 "s", default: 5, when: has_checks,
         label: ("First ejection", "首次摘除时长"),
         help: ("Repeated ejections last longer.", "再次摘除的时间更长。")),
-    param!("max_ejection_pct", 0..=100 "%", default: 10,
+    param!("max_ejection_pct", 0..=100 "%", default: 10, when: has_checks,
         label: ("Ejection cap", "摘除上限"),
         help: ("One server can always be ejected.", "至少允许摘除一台服务器。")),
-    param!("panic_pct", 0..=100 "%", default: 50,
+    param!("panic_pct", 0..=100 "%", default: 50, when: has_checks,
         label: ("Panic threshold", "恐慌阈值"),
         help: (
             "With fewer usable servers, the balancer ignores its checks.",
             "可用服务器低于此比例时，均衡器忽略检查结果。",
         )),
-    param!("slow_start_s", 0..=60 "s", default: 30,
+    param!("slow_start_s", 0..=60 "s", default: 30, when: has_checks,
         label: ("Slow start", "慢启动"),
         help: ("A returning server regains its weight over this time.", "恢复的服务器在这段时间内逐步取回权重。")),
-    param!("aggression_pct", 50..=300 "%", default: 100,
+    param!("aggression_pct", 50..=300 "%", default: 100, when: has_checks,
         label: ("Shape of slow start", "慢启动曲线"),
         help: ("100 % is linear; larger values rise earlier.", "100% 为线性，数值越大，前期上升越快。")),
     param!("rule", built of RULES),
@@ -202,7 +208,7 @@ pub static PARAMS: [Param; 28] = [
 
 /// Whether the run has health checks.
 pub fn has_checks(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == 1
+    kit::chosen!(params, "mode" = "health")
 }
 
 impl Lesson for This {
@@ -247,7 +253,7 @@ impl Lesson for This {
             gap: Micros(1_000_000 / number("rate")),
             orders_pct: count("orders_pct").into(),
             work: chosen.ms("work_ms"),
-            is_work_fixed: number("work") == 1,
+            is_work_fixed: kit::chosen!(params, "work" = "fixed"),
             queue: count("queue"),
             cold: number("cold"),
             timeout: Micros::from_s(number("timeout_s")),
@@ -262,19 +268,6 @@ impl Lesson for This {
             report: chosen.ms("report_ms"),
             variants,
             edition: params.edition(&PARAMS),
-        }
-    }
-
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let is = |value: i64, variant| VARIANT_BY_CHOICE.get(value as usize) == Some(&variant);
-        // The parameters from "check" on concern health checks, except for the last two.
-        let mut health_params = PARAMS.iter().skip_while(|spec| spec.key != "check");
-        match key {
-            "variant" if is(value, Variant::StartsOver) => !has_checks(params),
-            "variant" => has_checks(params) || value == 0 || is(value, Variant::StaleLoad),
-            "report_ms" => is(params.get(&PARAMS, "variant"), Variant::StaleLoad),
-            "rule" | "edition" => true,
-            _ => has_checks(params) || health_params.all(|spec| spec.key != key),
         }
     }
 

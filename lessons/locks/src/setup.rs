@@ -17,6 +17,7 @@ broken! {
     Variant::NoToken => {
         id: "no-token",
         label: ("The storage ignores tokens", "存储不检查令牌"),
+        when: ["mode" = "lease" | "queue"],
         settings: ["ttl_ms" = 1_000],
         breaks: "no-stale-access",
         found_within_runs: 500,
@@ -26,6 +27,7 @@ broken! {
     Variant::WritesOnly => {
         id: "writes-only",
         label: ("Only writes carry a token", "只有写入携带令牌"),
+        when: ["mode" = "lease" | "queue"],
         settings: ["ttl_ms" = 1_000],
         breaks: "no-lost-update",
         found_within_runs: 500,
@@ -35,6 +37,7 @@ broken! {
     Variant::LeaseFromReply => {
         id: "lease-from-reply",
         label: ("Counts the lease from the reply", "从收到答复起计算租约"),
+        when: ["mode" = "lease" | "queue"],
         settings: ["ttl_ms" = 1_000],
         breaks: "exclusion",
         found_within_runs: 500,
@@ -51,6 +54,7 @@ broken! {
     Variant::NoRecheck => {
         id: "no-recheck",
         label: ("Takes the lock when woken", "被唤醒就直接持锁"),
+        when: ["mode" = "queue"],
         settings: ["mode" = "queue"],
         breaks: "exclusion",
         found_within_runs: 100,
@@ -59,6 +63,7 @@ broken! {
     Variant::NoGuid => {
         id: "no-guid",
         label: ("A retry queues twice", "重试导致重复排队"),
+        when: ["mode" = "queue"],
         settings: ["mode" = "queue"],
         breaks: "served",
         found_within_runs: 100,
@@ -118,7 +123,10 @@ static PARAMS: [Param; 14] = [
         label: ("Check the lease before writing", "写入前检查租约"),
         help: ("The write follows 100 ms after the check.", "检查之后 100 毫秒发出写入。")),
     param!("watch",
-        among ["predecessor" => ("Their predecessor", "各自的前驱"), "all" => ("The holder", "持有者")],
+        among [
+            "predecessor" => ("Their predecessor", "各自的前驱"),
+            "all" => ("The holder", "持有者") when ["mode" = "queue"],
+        ],
         default: "predecessor",
         label: ("Waiters watch", "等待者监视"),
         help: ("Only for the queue.", "仅用于队列。")),
@@ -212,14 +220,5 @@ impl Lesson for This {
     /// Random drift stays within the lease's allowance, so mutual exclusion remains under test.
     fn drift_max_ppm(_: &Params) -> Option<i32> {
         Some(3_000)
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let is = |variant: Variant| value == variant as i64;
-        match (key, Self::protocol(params).mode) {
-            ("variant", Mode::Lease) => !is(Variant::NoRecheck) && !is(Variant::NoGuid),
-            ("variant", Mode::Redlock) => is(Variant::None) || is(Variant::ReleaseUnchecked),
-            ("watch", Mode::Lease | Mode::Redlock) => value == 0,
-            _ => true,
-        }
     }
 }

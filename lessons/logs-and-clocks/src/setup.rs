@@ -23,6 +23,7 @@ broken! {
     Variant::ReceiveIgnored => {
         id: "receive-ignored",
         label: ("Ignores the number in payments", "忽略付款带来的计数"),
+        when: ["mode" = "counters"],
         breaks: "causes-first",
         found_within_runs: 100,
         example_seed: 0,
@@ -30,6 +31,7 @@ broken! {
     Variant::RestartForgets => {
         id: "restart-forgets",
         label: ("Forgets its count in a crash", "崩溃后忘记计数"),
+        when: ["mode" = "counters"],
         breaks: "causes-first",
         found_within_runs: 100,
         example_seed: 0,
@@ -37,6 +39,7 @@ broken! {
     Variant::VectorPruned => {
         id: "vector-pruned",
         label: ("Sends shortened vectors", "只发送截短的向量"),
+        when: ["mode" = "counters"],
         breaks: "vector-exact",
         found_within_runs: 100,
         example_seed: 0,
@@ -44,6 +47,7 @@ broken! {
     Variant::SendsOnce => {
         id: "sends-once",
         label: ("Sends each entry only once", "每个日志条目只发送一次"),
+        when: ["mode" = "counters"],
         breaks: "complete",
         found_within_runs: 100,
         example_seed: 0,
@@ -51,6 +55,7 @@ broken! {
     Variant::EqualNotCounted => {
         id: "equal-not-counted",
         label: ("Does not count equal times", "时间相同时不计数"),
+        when: ["mode" = "hybrid" | "backup"],
         settings: ["mode" = "hybrid"],
         breaks: "hybrid-first",
         found_within_runs: 100,
@@ -59,6 +64,7 @@ broken! {
     Variant::BelievesAll => {
         id: "believes-all",
         label: ("Believes every clock", "相信任何时钟"),
+        when: ["mode" = "hybrid"],
         settings: ["mode" = "hybrid"],
         breaks: "near",
         found_within_runs: 100,
@@ -67,6 +73,7 @@ broken! {
     Variant::CutByOwnWall => {
         id: "cut-by-own-wall",
         label: ("Takes snapshots by wall clocks", "按各自的时钟做快照"),
+        when: ["mode" = "backup"],
         settings: ["mode" = "backup"],
         breaks: "cut-consistent",
         found_within_runs: 100,
@@ -76,7 +83,7 @@ broken! {
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
-    rule "count" {
+    rule "count", when: ["mode" = "counters"] {
         line "payments" => { role: Wrong, if_included: Variant::PaymentsOnly }
         line "larger" => { role: Needed, if_left_out: Variant::ReceiveIgnored }
         line "equal" => { role: Idle, if_included: Variant::KeepsEqual }
@@ -110,7 +117,7 @@ pub static PARAMS: [Param; 8] = [
     param!("variant", variants VARIANTS,
         help: ("Leaves out one rule, so that you can see what it is for.", "去掉一条规则，看看它为何存在。")),
     param!(latency 1..=1_000, default: 20),
-    param!("bound_ms", 0..=60_000 "ms", default: 500,
+    param!("bound_ms", 0..=60_000 "ms", default: 500, when: ["mode" = "hybrid"],
         label: ("Hybrid: bound", "混合时钟：上限"),
         help: (
             "A bank refuses payments whose time is further ahead of its own clock.",
@@ -125,24 +132,13 @@ pub static PARAMS: [Param; 8] = [
         )),
     param!("story",
         among ["skew" => ("From clock skew", "从时钟偏差讲起"), "rules" => ("Rule by rule", "逐条讲规则")],
-        default: "skew",
+        default: "skew", when: ["mode" = "counters"],
         label: ("Story", "故事"),
         help: (
             "Which story is told about the counters. The banks behave the same in both.",
             "用哪个故事讲计数器。两个故事中，银行的行为相同。",
         )),
 ];
-
-// The values of the parameter "mode".
-pub const MODE_COUNTERS: i64 = 0;
-pub const MODE_HYBRID: i64 = 1;
-pub const MODE_BACKUP: i64 = 2;
-
-// Values of the parameter "variant": rows of `broken!`. The rows in between belong to the mode "counters".
-const CORRECT: i64 = 0;
-const EQUAL_NOT_COUNTED: i64 = 5;
-const BELIEVES_ALL: i64 = 6;
-const CUT_BY_OWN_WALL: i64 = 7;
 
 impl Lesson for ClocksLesson {
     type P = Clocks;
@@ -163,33 +159,18 @@ impl Lesson for ClocksLesson {
 
     fn protocol(params: &Params) -> Clocks {
         let chosen = params.of(&PARAMS);
-        let is_hybrid = chosen.get("mode") == MODE_HYBRID;
+        let is_hybrid = kit::chosen!(params, "mode" = "hybrid");
         Clocks {
             banks: chosen.count("nodes"),
             order: if is_hybrid { Order::Hybrid } else { Order::Clock },
             bound: is_hybrid.then(|| chosen.ms("bound_ms")),
-            backs_up: chosen.get("mode") == MODE_BACKUP,
+            backs_up: kit::chosen!(params, "mode" = "backup"),
             act_every: chosen.ms("act_ms"),
             variants: kit::variants(params, &PARAMS, VARIANT_BY_CHOICE),
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
-    }
-    /// Each mode offers only the variants and settings that concern its kind of clock.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let mode = params.get(&PARAMS, "mode");
-        match key {
-            "variant" => match mode {
-                MODE_COUNTERS => value < EQUAL_NOT_COUNTED,
-                MODE_HYBRID => matches!(value, CORRECT | EQUAL_NOT_COUNTED | BELIEVES_ALL),
-                _ => matches!(value, CORRECT | EQUAL_NOT_COUNTED | CUT_BY_OWN_WALL),
-            },
-            "bound_ms" => mode == MODE_HYBRID,
-            "story" => mode == MODE_COUNTERS,
-            "rule" => mode == MODE_COUNTERS || value == 0,
-            _ => true,
-        }
     }
     /// A lost message is resent after a tenth of a second, and must then be acknowledged.
     fn pace(params: &Params) -> Micros {

@@ -1,6 +1,6 @@
 //! The wording: messages, timers, requests and notes in words.
 
-use super::ClocksLesson;
+use super::ClocksLesson as This;
 use crate::protocol::{Clocks, Comparison, Event, Hybrid, Message, Never, Note, Order, PAYMENT, Request, Stamp, Timer};
 use crate::view::STAMP;
 use engine::i18n::{Lang, say};
@@ -64,7 +64,7 @@ const fn name(order: Order) -> &'static str {
     }
 }
 
-impl Wording for ClocksLesson {
+impl Wording for This {
     fn timer(timer: &Timer, lang: Lang) -> String {
         phrases! { lang, match timer {
             Timer::Resend => say("resend timer", "重发定时器"),
@@ -88,9 +88,10 @@ impl Wording for ClocksLesson {
     }
     #[cfg(not(target_arch = "wasm32"))]
     fn more_requests(params: &kit::session::Params) -> &'static [&'static str] {
-        match params.get(<Self as kit::session::Lesson>::PARAMS, "mode") {
-            crate::setup::MODE_BACKUP => &["L snapshot", "L cut B1 1", "L backup 1"],
-            _ => &["L sort time", "L sort arrival", "L compare B1 1 B2 1"],
+        if kit::chosen!(params, "mode" = "backup") {
+            &["L snapshot", "L cut B1 1", "L backup 1"]
+        } else {
+            &["L sort time", "L sort arrival", "L compare B1 1 B2 1"]
         }
     }
     /// `pay B2`, `check`, `sort lamport`, `backup 3`, `snapshot`, `cut B2 1`, `compare B1 2 B3 1`.
@@ -262,7 +263,6 @@ pub fn note(note: &Note, world: Option<&World<Clocks>>, lang: Lang) -> NoteRow {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::setup::{MODE_BACKUP, MODE_COUNTERS, MODE_HYBRID};
     use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, What, WorldConfig};
     use kit::ask;
     use kit::session::{Lesson, Params};
@@ -270,9 +270,9 @@ mod tests {
 
     /// What the trace says of a payment of B1, whose clock is ahead, in a part of the lesson.
     fn trace_lines(mode: i64, ahead_us: i64) -> Vec<String> {
-        let params = Params::defaults(ClocksLesson::PARAMS).with(ClocksLesson::PARAMS, "mode", mode);
+        let params = Params::defaults(This::PARAMS).with(This::PARAMS, "mode", mode);
         let link = LinkSettings::with_latency(Latency::Fixed(Micros::from_ms(10)));
-        let mut world = World::new(ClocksLesson::protocol(&params.unwrap()), WorldConfig { seed: 1, link });
+        let mut world = World::new(This::protocol(&params.unwrap()), WorldConfig { seed: 1, link });
         let (b1, mut records) = (NodeId(0), Vec::new());
         world.run_until(Micros::ZERO, &mut records);
         for input in [Input::node(b1, NodeFault::Skew(ahead_us)), ask(b1, &Request::Pay(NodeId(1)))] {
@@ -280,10 +280,8 @@ mod tests {
         }
         world.run_until(Micros::from_s(1), &mut records);
         let words = records.iter().filter_map(|record| match &record.what {
-            What::Sent { to: NodeId(1), from: NodeId(0), payload, .. } => {
-                Some(ClocksLesson::message(payload, Lang::En))
-            }
-            What::Noted { node, note } if node.0 < 2 => Some(ClocksLesson::note(&world, note, Lang::En)),
+            What::Sent { to: NodeId(1), from: NodeId(0), payload, .. } => Some(This::message(payload, Lang::En)),
+            What::Noted { node, note } if node.0 < 2 => Some(This::note(&world, note, Lang::En)),
             _ => None,
         });
         words.collect()
@@ -293,15 +291,21 @@ mod tests {
     fn the_trace_tells_the_clock_of_the_chosen_part() {
         let counted =
             ["pays B2 at Lamport time 1", "payment, Lamport time 1, vector 1 0 0", "is paid by B1 at Lamport time 2"];
-        assert_eq!(trace_lines(MODE_COUNTERS, 300_000), counted);
+        assert_eq!(trace_lines(kit::choice!("mode" = "counters"), 300_000), counted);
         let carried = [
             "pays B2 at hybrid time 12:00:00.300 +0",
             "payment, hybrid time 12:00:00.300 +0",
             "is paid by B1 at hybrid time 12:00:00.300 +1",
         ];
-        assert_eq!([trace_lines(MODE_HYBRID, 300_000), trace_lines(MODE_BACKUP, 300_000)], [carried; 2]);
         assert_eq!(
-            trace_lines(MODE_HYBRID, 2_000_000)[2],
+            [
+                trace_lines(kit::choice!("mode" = "hybrid"), 300_000),
+                trace_lines(kit::choice!("mode" = "backup"), 300_000)
+            ],
+            [carried; 2]
+        );
+        assert_eq!(
+            trace_lines(kit::choice!("mode" = "hybrid"), 2_000_000)[2],
             "refuses B1's payment, stamped 12:00:02.000 +0, as too far ahead of its own 12:00:00.010"
         );
     }
@@ -318,7 +322,7 @@ mod tests {
 
     #[test]
     fn requests_read_back_as_they_are_written() {
-        requests_read_back::<ClocksLesson>(
+        requests_read_back::<This>(
             &[
                 "pay B2",
                 "check",

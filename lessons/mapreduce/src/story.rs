@@ -60,10 +60,6 @@ impl Teaching for This {
     }
 }
 
-// Values of the parameter `story`.
-const STRAGGLER_STORY: i64 = 1;
-const TWICE_STORY: i64 = 2;
-
 /// The reduce that writes file 2, which the stories follow.
 const SECOND_REDUCE: u8 = 1;
 

@@ -5,7 +5,7 @@ use crate::{MessageLogLesson as This, view, words};
 use engine::i18n::Text;
 use engine::sim::{Micros, WorldConfig};
 use kit::session::{About, Lesson, Param, Params, Role, Rows, Stage};
-use kit::{broken, built, given, param};
+use kit::{broken, built, param};
 
 static ABOUT: About = About {
     id: "message-log",
@@ -20,6 +20,7 @@ broken! {
     Variant::AcksOne => {
         id: "acks-one",
         label: ("Confirms without waiting for copies", "不等副本就确认"),
+        when: is_bare_log,
         breaks: "kept",
         found_within_runs: 100,
         example_seed: 1,
@@ -27,6 +28,7 @@ broken! {
     Variant::Unclean => {
         id: "unclean",
         label: ("Elects a broker that is out of sync", "选出不同步的代理"),
+        when: is_bare_log,
         breaks: "kept",
         found_within_runs: 300,
         example_seed: 1,
@@ -34,6 +36,7 @@ broken! {
     Variant::CutToWatermark => {
         id: "cut-to-watermark",
         label: ("Cuts its log at the watermark", "按水位线截断日志"),
+        when: is_bare_log,
         breaks: "kept",
         found_within_runs: 500,
         example_seed: 1,
@@ -41,6 +44,7 @@ broken! {
     Variant::ReadsAhead => {
         id: "reads-ahead",
         label: ("Delivers beyond the watermark", "投递水位线之后的记录"),
+        when: is_bare_log,
         breaks: "kept",
         found_within_runs: 200,
         example_seed: 1,
@@ -48,6 +52,7 @@ broken! {
     Variant::NoSequence => {
         id: "no-sequence",
         label: ("Appends a repeat again", "重复的记录再次追加"),
+        when: is_bare_log,
         breaks: "stored-once",
         found_within_runs: 20,
         example_seed: 1,
@@ -55,6 +60,7 @@ broken! {
     Variant::CommitFirst => {
         id: "commit-first",
         label: ("Commits before it applies", "先提交，后应用"),
+        when: is_bare_log,
         breaks: "no-gap",
         found_within_runs: 200,
         example_settings: ["brokers" = 1, "consumers" = 2],
@@ -63,6 +69,7 @@ broken! {
     Variant::NoOffsetCheck => {
         id: "no-offset-check",
         label: ("Applies a repeat again", "重复的记录再次应用"),
+        when: is_bare_log,
         breaks: "applied-once",
         found_within_runs: 100,
         example_settings: ["brokers" = 1, "consumers" = 2],
@@ -71,6 +78,7 @@ broken! {
     Variant::NoOutbox => {
         id: "no-outbox",
         label: ("Publishes without an outbox", "不用发件箱，直接发布"),
+        when: is_shop,
         settings: ["story" = "outbox", "brokers" = 1],
         breaks: "mailed",
         found_within_runs: 100,
@@ -79,6 +87,7 @@ broken! {
     Variant::NoKey => {
         id: "no-mail-key",
         label: ("Sends e-mails without a key", "发邮件不带幂等键"),
+        when: is_shop,
         settings: ["story" = "outbox", "brokers" = 1],
         breaks: "mailed-once",
         found_within_runs: 100,
@@ -87,6 +96,7 @@ broken! {
     Variant::NoOutboxNoKey => {
         id: "no-outbox-no-key",
         label: ("Has neither outbox nor key", "既没有发件箱，也没有幂等键"),
+        when: is_shop,
         settings: ["story" = "outbox", "brokers" = 1],
         breaks: "mailed-once",
         found_within_runs: 100,
@@ -122,13 +132,13 @@ static PARAMS: [Param; 9] = [
         )),
     param!("variant", variants VARIANTS,
         help: ("Changes one rule to show its purpose.", "改动一条规则，看看它为何存在。")),
-    param!("brokers", 1..=3, default: 3,
+    param!("brokers", 1..=3, default: 3, when: is_bare_log,
         label: ("Brokers", "代理数"),
         help: ("Each keeps a copy of the log.", "每个代理保存一份日志。")),
-    param!("consumers", 1..=2, default: 1,
+    param!("consumers", 1..=2, default: 1, when: is_bare_log,
         label: ("Consumers", "消费者数"),
         help: ("One reads. The other takes over when it falls silent.", "一个负责读取；它沉默时由另一个接手。")),
-    param!("min_insync", 1..=3, default: 2,
+    param!("min_insync", 1..=3, default: 2, when: is_bare_log,
         label: ("Brokers that must be in sync", "至少要同步的代理数"),
         help: (
             "With fewer, the leader refuses records. If there are not so many brokers, all are needed.",
@@ -151,7 +161,12 @@ static PARAMS: [Param; 9] = [
 
 /// Whether the run is that of the story `outbox`.
 pub fn is_shop(params: &Params) -> bool {
-    given!["story" = "outbox"].iter().all(|(key, value)| params.get(&PARAMS, key) == *value)
+    kit::chosen!(params, "story" = "outbox")
+}
+
+/// Whether the log stands alone, without the shop.
+fn is_bare_log(params: &Params) -> bool {
+    !is_shop(params)
 }
 
 impl Lesson for This {
@@ -187,17 +202,6 @@ impl Lesson for This {
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))
-    }
-    /// The shop has a fixed size, and variants of its own.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        match key {
-            "variant" if value != 0 => {
-                let variant = VARIANT_BY_CHOICE.get(value as usize);
-                is_shop(params) == matches!(variant, Some(Variant::NoOutbox | Variant::NoKey | Variant::NoOutboxNoKey))
-            }
-            "brokers" | "consumers" | "min_insync" => !is_shop(params),
-            _ => true,
-        }
     }
     fn pace(params: &Params) -> Micros {
         params.ms(&PARAMS, "timeout_ms")

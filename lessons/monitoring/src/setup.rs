@@ -6,7 +6,7 @@ use crate::protocol::{Disks, Monitoring, Variant};
 use crate::{view, words};
 use engine::i18n::Text;
 use engine::sim::{Micros, WorldConfig};
-use kit::session::{About, Built, Lesson, Param, Params, Rows, Stage};
+use kit::session::{About, Lesson, Param, Params, Rows, Stage};
 use kit::{broken, built, param};
 
 /// The lesson's entry on the map.
@@ -47,6 +47,7 @@ broken! {
     Variant::OneWindow => {
         id: "one-window",
         label: ("One long window only", "只用一个长窗口"),
+        when: has_budget,
         settings: ["mode" = "budget"],
         breaks: "no-stale-alert",
         found_within_runs: 100,
@@ -64,6 +65,7 @@ broken! {
     Variant::TwoSamples => {
         id: "two-samples",
         label: ("Sees a trend in two samples", "凭两次数据就断定趋势"),
+        when: ["mode" = "disk", "warning" = "trend"],
         settings: ["mode" = "disk"],
         breaks: "no-false-warning",
         found_within_runs: 100,
@@ -73,7 +75,7 @@ broken! {
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
-    rule "alert" {
+    rule "alert", when: ["mode" = "signals"] {
         line "users" => { role: Needed, if_left_out: Variant::ServersOnly }
         line "forever" => { role: Wrong, if_included: Variant::NeverResolves }
         line "unknown" => { role: Needed, if_left_out: Variant::NoDataIsFine }
@@ -82,7 +84,7 @@ built! {
         line "repeat" => { role: Needed, if_left_out: Variant::FireAndForget }
     }
     // Fewer requests make the search faster.
-    rule "burn", search_settings: ["ask_ms" = 160] {
+    rule "burn", when: has_budget, search_settings: ["ask_ms" = 160] {
         line "wait" => { role: Wrong, if_included: Variant::WaitsOutWindow }
         line "failure" => { role: Idle, if_included: Variant::NeedsOneFailure }
         line "short" => { role: Needed, if_left_out: Variant::OneWindow }
@@ -91,7 +93,7 @@ built! {
 
 /// The switch for the guard on trend warnings.
 #[rustfmt::skip]
-pub const GUARD: Param = param!("guard", flag, default: 0,
+pub const GUARD: Param = param!("guard", flag, default: 0, when: ["mode" = "disk", "warning" = "trend"],
     label: ("Warn only below 40 % free", "剩余不足 40% 才预警"),
     help: (
         "The monitor ignores the trend while at least 40 % of the disk is free.",
@@ -127,16 +129,17 @@ pub static PARAMS: [Param; 16] = [
     param!(latency 1..=60, default: 30),
     param!("slo",
         among ["90" => ("90 %", "90%"), "99" => ("99 %", "99%"), "99.9" => ("99.9 %", "99.9%")],
-        default: "99",
+        default: "99", when: has_budget,
         label: ("Error budget: promised success", "错误预算：承诺的成功率"),
         help: (
             "So many requests are to succeed in a month. The others are the error budget.",
             "一个月内应当有这么多请求成功，其余的就是错误预算。",
         )),
-    param!("write", 1..=50 "‰", default: 8,
+    param!("write", 1..=50 "‰", default: 8, when: has_disks,
         label: ("Disks: written by each request", "磁盘：每个请求写入"),
         help: ("How much of a server's disk each request takes.", "每个请求占用服务器磁盘的多少。")),
     param!("warning", among ["trend" => ("The trend", "趋势"), "nearly" => ("90 % full", "已用 90%")], default: "trend",
+        when: has_disks,
         label: ("Disks: warn by", "磁盘：预警依据"),
         help: (
             "The monitor warns when the trend says that a disk will be full within ten seconds, or when it is 90 % full.",
@@ -164,12 +167,13 @@ pub static PARAMS: [Param; 16] = [
             "服务器一次处理一个请求。队列可容纳 16 个请求，超出的请求直接失败。",
         )),
     param!("health", among ["shallow" => ("Shallow", "浅层"), "deep" => ("Deep", "深层")], default: "shallow",
+        when: has_disks,
         label: ("Disks: health check", "磁盘：健康检查"),
         help: (
             "Any answer passes a shallow check. A deep check also requires that the last write succeeded.",
             "浅层检查只要求服务器答复，深层检查还要求最近一次写入成功。",
         )),
-    param!("jitter", 0..=5 "%", default: 0,
+    param!("jitter", 0..=5 "%", default: 0, when: has_disks,
         label: ("Disks: noise in samples", "磁盘：样本噪声"),
         help: (
             "The standard deviation of the disk usage that a server reports. Above a third of the growth per second, “A full disk was foreseen” does not apply.",
@@ -186,23 +190,14 @@ pub static PARAMS: [Param; 16] = [
 /// How many requests in a million may fail, in the order of the choices of `slo`.
 const BUDGETS_PPM: [u32; 3] = [100_000, 10_000, 1_000];
 
-// The values of choices, which are their positions in `PARAMS` and `VARIANTS`.
-const MODE_BUDGET: i64 = 1;
-const MODE_DISK: i64 = 2;
-const WARNING_TREND: i64 = 0;
-const MEASURE_SERVERS: i64 = 1;
-const HEALTH_DEEP: i64 = 1;
-const VARIANT_ONE_WINDOW: i64 = 4;
-const VARIANT_TWO_SAMPLES: i64 = 6;
-
 /// Whether alerts go by an error budget.
 pub fn has_budget(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == MODE_BUDGET
+    kit::chosen!(params, "mode" = "budget")
 }
 
 /// Whether requests fill the disks of servers.
 pub fn has_disks(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == MODE_DISK
+    kit::chosen!(params, "mode" = "disk")
 }
 
 impl Lesson for MonitoringLesson {
@@ -234,33 +229,14 @@ impl Lesson for MonitoringLesson {
             disks: has_disks(params).then(|| Disks {
                 is_guarded: chosen.is_on("guard"),
                 jitter_ppm: u32::from(chosen.count("jitter")) * 10_000,
-                checks_writes: chosen.get("health") == HEALTH_DEEP,
-                ..Disks::new(u32::from(chosen.count("write")) * 1_000, chosen.get("warning") == WARNING_TREND)
+                checks_writes: kit::chosen!(params, "health" = "deep"),
+                ..Disks::new(u32::from(chosen.count("write")) * 1_000, kit::chosen!(params, "warning" = "trend"))
             }),
-            at_servers: chosen.get("measure") == MEASURE_SERVERS,
+            at_servers: kit::chosen!(params, "measure" = "servers"),
             pending_for: chosen.ms("for_ms"),
             is_eager: false,
             variants,
             edition: params.edition(&PARAMS),
-        }
-    }
-    /// Settings and variants about error budgets, disks or trends are offered only in runs that have those.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let chosen = params.of(&PARAMS);
-        match key {
-            "variant" => match value {
-                VARIANT_ONE_WINDOW => has_budget(params),
-                VARIANT_TWO_SAMPLES => has_disks(params) && chosen.get("warning") == WARNING_TREND,
-                _ => true,
-            },
-            "slo" => has_budget(params),
-            "write" | "warning" | "health" | "jitter" => has_disks(params),
-            "guard" => has_disks(params) && chosen.get("warning") == WARNING_TREND,
-            "rule" => Built::of(&RULES, value).is_none_or(|built| match built.rule.id {
-                "burn" => has_budget(params),
-                _ => !(has_budget(params) || has_disks(params)),
-            }),
-            _ => true,
         }
     }
     fn always_had_right_timers(params: &Params) -> bool {

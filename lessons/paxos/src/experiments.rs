@@ -6,52 +6,32 @@ use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeId, Payload, Random, Record, What, World, WorldConfig};
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
-use kit::session::{Param, ParamKind, Params};
+use kit::session::{Param, Params};
 
-const LATENCY: Param = Param {
-    key: "latency_ms",
-    label: Text::new("Message delay, mean", "消息平均延迟"),
-    help: Text::new("Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。"),
-    kind: ParamKind::Range(1, 1_000, "ms"),
-    default: 12,
-};
+const LATENCY: Param = kit::param!("latency_ms", 1..=1_000 "ms", default: 12,
+    label: ("Message delay, mean", "消息平均延迟"),
+    help: ("Each message takes between ½ and 1½ times this.", "实际延迟在其一半到一倍半之间。"));
 
 static DUEL_PARAMS: [Param; 3] = [
     LATENCY,
-    Param {
-        key: "backoff_ms",
-        label: Text::new("Random wait after a failed ballot", "提案失败后的随机等待"),
-        help: Text::new("The limit of the first wait. It doubles each time.", "首次等待的上限，此后逐次加倍。"),
-        kind: ParamKind::Range(1, 5_000, "ms"),
-        default: 50,
-    },
-    Param {
-        key: "within_ms",
-        label: Text::new("Proposers are asked within", "在此时间内先后被要求提议"),
-        help: Text::new(
-            "Each proposer is asked at a random moment in this span. Zero: all at once.",
-            "每个提议者在这段时间内的随机时刻被要求提议；0 表示同时。",
-        ),
-        kind: ParamKind::Range(0, 60_000, "ms"),
-        default: 20,
-    },
+    kit::param!("backoff_ms", 1..=5_000 "ms", default: 50,
+        label: ("Random wait after a failed ballot", "提案失败后的随机等待"),
+        help: ("The limit of the first wait. It doubles each time.", "首次等待的上限，此后逐次加倍。")),
+    kit::param!("within_ms", 0..=60_000 "ms", default: 20,
+    label: ("Proposers are asked within", "在此时间内先后被要求提议"),
+    help: (
+        "Each proposer is asked at a random moment in this span. Zero: all at once.",
+        "每个提议者在这段时间内的随机时刻被要求提议；0 表示同时。",
+    )),
 ];
 
 static UNDISTURBED_PARAMS: [Param; 2] = [
-    Param {
-        key: "latency_ms",
-        label: Text::new("Message delay", "消息延迟"),
-        help: Text::new("The same for every message.", "每条消息都相同。"),
-        kind: ParamKind::Range(1, 1_000, "ms"),
-        default: 12,
-    },
-    Param {
-        key: "within_ms",
-        label: Text::new("The others begin within", "其他提议者在此时间内开始"),
-        help: Text::new("Each at a random moment in this span.", "各在这段时间内的随机时刻开始。"),
-        kind: ParamKind::Range(1, 60_000, "ms"),
-        default: 200,
-    },
+    kit::param!("latency_ms", 1..=1_000 "ms", default: 12,
+        label: ("Message delay", "消息延迟"),
+        help: ("The same for every message.", "每条消息都相同。")),
+    kit::param!("within_ms", 1..=60_000 "ms", default: 200,
+        label: ("The others begin within", "其他提议者在此时间内开始"),
+        help: ("Each at a random moment in this span.", "各在这段时间内的随机时刻开始。")),
 ];
 
 /// A run in which nothing is chosen is given up after this long.

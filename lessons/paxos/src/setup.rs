@@ -182,10 +182,6 @@ pub static PARAMS: [Param; 16] = [
         help: ("The client then asks the next machine.", "超时后，客户端改问下一台机器。")),
 ];
 
-// Values of the setting `layout`.
-const LAYOUT_USUAL: i64 = 0;
-const LAYOUT_APART: i64 = 1;
-
 /// The default of `client_timeout_ms`. The pace has room for it, and grows by whatever a longer timeout adds.
 const CLIENT_TIMEOUT_USUAL: Micros = Micros::from_ms(500);
 
@@ -211,10 +207,7 @@ impl Lesson for PaxosLesson {
     fn protocol(params: &Params) -> Paxos {
         let chosen = params.of(&PARAMS);
         let (mode, acceptors) = (mode(params), chosen.count("nodes"));
-        let apart = match chosen.get("layout") {
-            LAYOUT_USUAL => mode == Mode::Single,
-            layout => layout == LAYOUT_APART,
-        };
+        let apart = chosen.place("layout", &[mode == Mode::Single, true, false]);
         let (machines, learning) = if apart {
             let paxos = Paxos::single(chosen.count("proposers"), acceptors, 1);
             (paxos.machines, paxos.learning)

@@ -13,7 +13,7 @@ use engine::sim::{Input, Latency, LinkSettings, Micros, NodeFault, NodeId, Rando
 use kit::register::FIRST_WRITE;
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
-use kit::session::{Param, ParamKind, Params};
+use kit::session::{Param, Params};
 use kit::sweep::{axis, wrong};
 use kit::{answers, ask};
 
@@ -91,13 +91,9 @@ fn from_ms(ms: f64) -> Micros {
     Micros((ms * 1_000.0) as u64)
 }
 
-static RATE: [Param; 1] = [Param {
-    key: "writes_per_s",
-    label: Text::new("Writes per second", "每秒写入次数"),
-    help: Text::new("On average. They come independently of each other.", "平均值。各次写入彼此独立。"),
-    kind: ParamKind::Range(1, 200, ""),
-    default: 20,
-}];
+static RATE: [Param; 1] = [kit::param!("writes_per_s", 1..=200, default: 20,
+    label: ("Writes per second", "每秒写入次数"),
+    help: ("On average. They come independently of each other.", "平均值。各次写入彼此独立。"))];
 
 /// The mean number of writes between two shipments of records to the backup.
 fn writes_per_shipment(params: &Params, ship_ms: f64) -> f64 {
@@ -223,13 +219,9 @@ static LATENCY_THEORY: [Theory; 4] = [
 /// The message latency used when measuring fail-over time.
 const DELAY: Micros = Micros::from_ms(10);
 
-static PING: [Param; 1] = [Param {
-    key: "ping_ms",
-    label: Text::new("A heartbeat every", "心跳间隔"),
-    help: Text::new("The time between two heartbeats to the view service.", "发给视图服务的两次心跳之间的时间。"),
-    kind: ParamKind::Range(50, 1_000, "ms"),
-    default: 100,
-}];
+static PING: [Param; 1] = [kit::param!("ping_ms", 50..=1_000 "ms", default: 100,
+    label: ("A heartbeat every", "心跳间隔"),
+    help: ("The time between two heartbeats to the view service.", "发给视图服务的两次心跳之间的时间。"))];
 
 fn ping(params: &Params) -> Micros {
     Micros::from_ms(params.get(&PING, "ping_ms").unsigned_abs())

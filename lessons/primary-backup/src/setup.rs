@@ -106,8 +106,8 @@ pub static PARAMS: [Param; 19] = [
     param!("wait",
         among [
             "all" => ("For all backups (synchronous)", "等所有备份（同步）"),
-            "at-most" => ("For some time at most (semi-synchronous)", "限时等待（半同步）"),
-            "none" => ("For no backup (asynchronous)", "不等备份（异步）"),
+            "at-most" => ("For some time at most (semi-synchronous)", "限时等待（半同步）") when ["mode" = "pair"],
+            "none" => ("For no backup (asynchronous)", "不等备份（异步）") when ["mode" = "pair"],
         ],
         default: "all",
         label: ("An answer waits", "答复之前"),
@@ -184,11 +184,6 @@ pub static PARAMS: [Param; 19] = [
 /// The role by which scripts and `World::player` find the primary.
 pub const PRIMARY_ROLE: u8 = 0;
 
-// Values of the settings `log_keeps` and `wait`.
-const KEEPS_ONLY_VIEWS: i64 = 0;
-const RESTORES_SERVERS: i64 = 2;
-const WAITS_FOR_ALL: i64 = 0;
-
 /// The default of `client_timeout_ms`. The pace has room for it, and grows by whatever a longer timeout adds.
 pub const CLIENT_TIMEOUT_USUAL: Micros = Micros::from_ms(500);
 
@@ -228,8 +223,8 @@ impl Lesson for PrimaryBackupLesson {
             dead_pings: chosen.count("dead_pings").into(),
             leases: chosen.is_on("reads"),
             sends_suffix: chosen.is_on("catch_up"),
-            witness: chosen.get("log_keeps") > KEEPS_ONLY_VIEWS,
-            restores: chosen.get("log_keeps") == RESTORES_SERVERS,
+            witness: kit::chosen!(params, "log_keeps" = "writes" | "restores"),
+            restores: kit::chosen!(params, "log_keeps" = "restores"),
             forgets_view: chosen.is_on("view_in"),
             variants,
             edition: params.edition(&PARAMS),
@@ -249,10 +244,5 @@ impl Lesson for PrimaryBackupLesson {
         let store = Self::protocol(params);
         let dead = store.server.dead_time();
         dead + dead + store.retry_timeout.since(CLIENT_TIMEOUT_USUAL)
-    }
-    /// A chain always waits for all its servers, so it is offered no other choice of `wait`.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let is_chain = Self::protocol(params).server.mode == Mode::Chain;
-        !(is_chain && key == "wait" && value != WAITS_FOR_ALL)
     }
 }

@@ -23,6 +23,7 @@ broken! {
     Variant::LatestWins => {
         id: "latest-wins",
         label: ("The latest write wins", "最后写入者胜"),
+        when: ["mode" = "quorum" | "disk"],
         breaks: "no-lost-write",
         found_within_runs: 100,
         example_seed: 0,
@@ -30,6 +31,7 @@ broken! {
     Variant::HintsCount => {
         id: "hints-count",
         label: ("Stand-ins count for writes only", "替补只算作写入的副本"),
+        when: ["mode" = "quorum" | "disk"],
         breaks: "fresh-read",
         found_within_runs: 1_000,
         example_seed: 0,
@@ -37,6 +39,7 @@ broken! {
     Variant::NoDots => {
         id: "no-dots",
         label: ("One vector for all values", "所有值共用一个向量"),
+        when: ["mode" = "quorum" | "disk"],
         breaks: "true-siblings",
         found_within_runs: 100,
         example_seed: 0,
@@ -44,6 +47,7 @@ broken! {
     Variant::TombstoneDropped => {
         id: "tombstone-dropped",
         label: ("Forgets deletions after two seconds", "两秒后忘记删除"),
+        when: ["mode" = "quorum" | "disk"],
         breaks: "fresh-read",
         found_within_runs: 1_000,
         example_seed: 0,
@@ -51,6 +55,7 @@ broken! {
     Variant::CountForgotten => {
         id: "count-forgotten",
         label: ("Numbers writes from memory", "凭内存给写入编号"),
+        when: ["mode" = "quorum" | "disk"],
         breaks: "no-lost-write",
         found_within_runs: 100,
         example_settings: ["write_every_ms" = 200],
@@ -59,6 +64,7 @@ broken! {
     Variant::JoinsEmpty => {
         id: "joins-empty",
         label: ("An empty disk answers reads", "空磁盘也应答读取"),
+        when: ["mode" = "quorum" | "disk"],
         breaks: "fresh-read",
         found_within_runs: 1_000,
         example_seed: 0,
@@ -67,7 +73,7 @@ broken! {
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
-    rule "merge" {
+    rule "merge", when: ["mode" = "quorum"] {
         line "replaced" => { role: Needed, if_left_out: Variant::ReplacedKept }
         line "latest" => { role: Wrong, if_included: Variant::LatestWins }
         line "new" => { role: Needed, if_left_out: Variant::NewIgnored }
@@ -75,7 +81,7 @@ built! {
         line "vector" => { role: Needed, if_left_out: Variant::VectorKept }
         line "together" => { role: Wrong, if_included: Variant::NoDots }
     }
-    rule "put" {
+    rule "put", when: ["mode" = "quorum"] {
         line "number" => { role: Needed, if_left_out: Variant::CountForgotten }
         line "context" => { role: Idle, if_included: Variant::ContextChecked }
         line "all" => { role: Wrong, if_included: Variant::ReplacesAll }
@@ -188,13 +194,9 @@ pub static PARAMS: [Param; 20] = [
         )),
 ];
 
-// Values of the parameter `mode`.
-const MODE_QUORUM: i64 = 0;
-const MODE_SLOPPY: i64 = 1;
-
 /// Whether a run tells the story on conflicts, the only one that shows version vectors.
 pub fn is_about_conflicts(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == MODE_QUORUM && !params.is_on(&PARAMS, "story")
+    kit::chosen!(params, "mode" = "quorum") && !params.is_on(&PARAMS, "story")
 }
 
 impl Lesson for QuorumReplicationLesson {
@@ -217,7 +219,7 @@ impl Lesson for QuorumReplicationLesson {
         let chosen = params.of(&PARAMS);
         let homes = chosen.count("nodes");
         let variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
-        let sloppy = chosen.get("mode") == MODE_SLOPPY;
+        let sloppy = kit::chosen!(params, "mode" = "sloppy");
         let has_spares = sloppy || variants.has(Variant::HintsCount);
         Quorums {
             spares: if has_spares { chosen.count("spares") } else { 0 },
@@ -247,12 +249,9 @@ impl Lesson for QuorumReplicationLesson {
         chosen.ms("op_timeout_ms") + chosen.ms("compare_ms")
     }
     fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let chosen = params.of(&PARAMS);
         match key {
-            "r" | "w" => value <= chosen.get("nodes"),
-            "variant" => chosen.get("mode") != MODE_SLOPPY || value == 0,
-            "rule" => chosen.get("mode") == MODE_QUORUM || value == 0,
-            _ => true,
+            "r" | "w" => value <= params.get(&PARAMS, "nodes"),
+            _ => params.offers(&PARAMS, key, value),
         }
     }
 }

@@ -205,47 +205,32 @@ static ELECTION_TIME_PARAMS: [Param; 5] = [
         ),
         kind: ParamKind::Span(0, 5_000, "ms"),
         default: span(0, 0),
+        when: None,
     },
-    Param {
-        key: "broadcast_ms",
-        label: Text::new("Broadcast time of the network", "网络的广播时间"),
-        help: Text::new(
-            "The average time from asking all other servers until the last answer has arrived, if nobody writes to disk.",
-            "不写磁盘时，从同时询问其余所有服务器到收齐答复的平均时间。",
-        ),
-        kind: ParamKind::Range(1, 500, "ms"),
-        default: 5,
-    },
-    Param {
-        key: "ineligible",
-        label: Text::new("Servers that cannot win", "日志过旧、无法当选的服务器数"),
-        help: Text::new(
-            "Their logs are too short. The logs of the other servers are equally long.",
-            "它们的日志过短；其余服务器的日志一样长。",
-        ),
-        kind: ParamKind::Range(0, 2, ""),
-        default: 2,
-    },
-    Param {
-        key: "spread_percent",
-        label: Text::new("Spread of message delays", "消息延迟的离散程度"),
-        help: Text::new(
-            "0: every message takes equally long. 100: anything from zero to twice the mean.",
-            "0 表示每条消息延迟相同；100 表示从零到均值的两倍不等。",
-        ),
-        kind: ParamKind::Range(0, 100, "%"),
-        default: 50,
-    },
-    Param {
-        key: "disk_ms",
-        label: Text::new("Writing a vote to disk", "选票写入磁盘的时间"),
-        help: Text::new(
-            "How long a server writes before it answers a candidate, on average.",
-            "服务器答复候选人之前，写磁盘所需的平均时间。",
-        ),
-        kind: ParamKind::Range(0, 500, "ms"),
-        default: 7,
-    },
+    kit::param!("broadcast_ms", 1..=500 "ms", default: 5,
+    label: ("Broadcast time of the network", "网络的广播时间"),
+    help: (
+        "The average time from asking all other servers until the last answer has arrived, if nobody writes to disk.",
+        "不写磁盘时，从同时询问其余所有服务器到收齐答复的平均时间。",
+    )),
+    kit::param!("ineligible", 0..=2, default: 2,
+    label: ("Servers that cannot win", "日志过旧、无法当选的服务器数"),
+    help: (
+        "Their logs are too short. The logs of the other servers are equally long.",
+        "它们的日志过短；其余服务器的日志一样长。",
+    )),
+    kit::param!("spread_percent", 0..=100 "%", default: 50,
+    label: ("Spread of message delays", "消息延迟的离散程度"),
+    help: (
+        "0: every message takes equally long. 100: anything from zero to twice the mean.",
+        "0 表示每条消息延迟相同；100 表示从零到均值的两倍不等。",
+    )),
+    kit::param!("disk_ms", 0..=500 "ms", default: 7,
+    label: ("Writing a vote to disk", "选票写入磁盘的时间"),
+    help: (
+        "How long a server writes before it answers a candidate, on average.",
+        "服务器答复候选人之前，写磁盘所需的平均时间。",
+    )),
 ];
 
 /// The mean message latency in microseconds, given that it takes `broadcast_ms` to ask the four other servers and
@@ -312,16 +297,12 @@ fn election_time(params: &Params, width_ms: f64, seed: u64) -> Option<f64> {
 const SIZES: [u16; 3] = [3, 5, 9];
 const SPLIT_TIMEOUT_MIN: Micros = Micros::from_ms(150);
 
-static SPLIT_VOTE_PARAMS: [Param; 1] = [Param {
-    key: "latency_ms",
-    label: Text::new("Message delay, always the same", "消息延迟（固定值）"),
-    help: Text::new(
-        "Servers that time out within this time after the first one become candidates too.",
-        "首个候选人出现之后，在这段时间内超时的服务器也会成为候选人。",
-    ),
-    kind: ParamKind::Range(1, 40, "ms"),
-    default: 10,
-}];
+static SPLIT_VOTE_PARAMS: [Param; 1] = [kit::param!("latency_ms", 1..=40 "ms", default: 10,
+label: ("Message delay, always the same", "消息延迟（固定值）"),
+help: (
+    "Servers that time out within this time after the first one become candidates too.",
+    "首个候选人出现之后，在这段时间内超时的服务器也会成为候选人。",
+))];
 
 fn split_latency_ms(params: &Params) -> u64 {
     params.get(&SPLIT_VOTE_PARAMS, "latency_ms").unsigned_abs()

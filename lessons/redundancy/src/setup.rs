@@ -21,6 +21,7 @@ broken! {
     Variant::NeverPromotes => {
         id: "never-promotes",
         label: ("The spare never takes over", "备机从不接管"),
+        when: ["mode" = "standby"],
         settings: ["mode" = "standby"],
         breaks: "promoted",
         found_within_runs: 20,
@@ -30,6 +31,7 @@ broken! {
     Variant::UntestedStandby => {
         id: "untested-standby",
         label: ("A ping replaces the drill", "用探测代替演练"),
+        when: ["mode" = "standby"],
         settings: ["mode" = "standby", "drill_s" = 10],
         breaks: "ready-proved",
         found_within_runs: 20,
@@ -53,6 +55,7 @@ broken! {
     Variant::StandbyTooSmall => {
         id: "standby-too-small",
         label: ("The spare is too small", "备机容量不足"),
+        when: ["mode" = "standby"],
         settings: ["mode" = "standby", "rate" = 6],
         breaks: "carries",
         found_within_runs: 20,
@@ -93,7 +96,7 @@ pub static PARAMS: [Param; 24] = [
     param!("nodes", 1..=7, default: 3,
         label: ("Modules (n)", "模块数（n）"),
         help: ("Each module can do the whole job.", "每个模块都能独立完成工作。")),
-    param!("needed", 1..=7, default: 2,
+    param!("needed", 1..=7, default: 2, when: ["mode" = "together" | "repair"],
         label: ("Results needed (k)", "所需结果数（k）"),
         help: ("A value above n counts as n.", "大于 n 时按 n 计。")),
     param!("variant", variants VARIANTS,
@@ -104,16 +107,16 @@ pub static PARAMS: [Param; 24] = [
     param!("rooms", 1..=3, default: 3,
         label: ("Rooms", "机房数"),
         help: ("Modules in the same room lose power together.", "同一机房的模块会同时断电。")),
-    param!("interval_ms", 100..=10_000 "ms", default: 1_000,
+    param!("interval_ms", 100..=10_000 "ms", default: 1_000, when: ["mode" = "standby"],
         label: ("Heartbeat interval", "心跳间隔"),
         help: (
             "A spare takes over after a little more than three silent intervals.",
             "连续三个多间隔收不到心跳，备机就接管。",
         )),
-    param!("preempt", flag, default: 0,
+    param!("preempt", flag, default: 0, when: ["mode" = "standby"],
         label: ("Preemption", "抢占"),
         help: ("A spare displaces an active module of lower priority.", "备机会取代优先级较低的主用模块。")),
-    param!("self_test", flag, default: 1,
+    param!("self_test", flag, default: 1, when: ["mode" = "standby"],
         label: ("Self-test", "自检"),
         help: ("The active module resigns if its worker hangs.", "工作线程卡死时，主用模块主动让位。")),
     param!("start",
@@ -122,10 +125,10 @@ pub static PARAMS: [Param; 24] = [
             "warm" => ("Warm: 5 s", "温备：5 秒"),
             "cold" => ("Cold: 30 s", "冷备：30 秒"),
         ],
-        default: "hot",
+        default: "hot", when: ["mode" = "standby"],
         label: ("Start of a spare", "备机启动"),
         help: ("The time until a spare can work.", "备机能够工作之前所需的时间。")),
-    param!("start_ok_pct", 0..=100 "%", default: 100,
+    param!("start_ok_pct", 0..=100 "%", default: 100, when: ["mode" = "standby"],
         label: ("Successful starts", "启动成功率"),
         help: ("After a failed start, the next spare tries.", "启动失败后，由下一台备机尝试。")),
     param!("drill",
@@ -134,13 +137,13 @@ pub static PARAMS: [Param; 24] = [
             "side" => ("Side job", "旁路任务"),
             "off" => ("None", "不演练"),
         ],
-        default: "switch",
+        default: "switch", when: ["mode" = "standby"],
         label: ("Drill", "演练"),
         help: ("A side job tests the spare, but not its takeover.", "旁路任务只检验备机，不检验接管过程。")),
-    param!("drill_s", 10..=600 "s", default: 60,
+    param!("drill_s", 10..=600 "s", default: 60, when: ["mode" = "standby"],
         label: ("Time between drills", "演练间隔"),
         help: ("The spares are tested in turn.", "各台备机轮流接受检验。")),
-    param!("resend", flag, default: 0,
+    param!("resend", flag, default: 0, when: ["mode" = "standby"],
         label: ("Resend", "重发"),
         help: (
             "The next active module gets the first unanswered request.",
@@ -152,16 +155,16 @@ pub static PARAMS: [Param; 24] = [
             "This applies to bugs, power cuts and failed tests. Zero means forever.",
             "适用于程序缺陷、断电和检验失败。零表示永不恢复。",
         )),
-    param!("mtbf_s", 20..=2_000 "s", default: 40,
+    param!("mtbf_s", 20..=2_000 "s", default: 40, when: ["mode" = "repair"],
         label: ("Mean time to failure", "平均失效前时间"),
         help: ("A module works for this long on average.", "模块平均能连续工作这么久。")),
-    param!("mttr_s", 1..=300 "s", default: 4,
+    param!("mttr_s", 1..=300 "s", default: 4, when: ["mode" = "repair"],
         label: ("Mean time to repair", "平均修复时间"),
         help: ("This excludes the wait for a free crew.", "不含等待维修组的时间。")),
-    param!("crews", 0..=7, default: 1,
+    param!("crews", 0..=7, default: 1, when: ["mode" = "repair"],
         label: ("Repair crews", "维修组数"),
         help: ("Each crew repairs one module at a time.", "每个维修组一次修理一个模块。")),
-    param!("beta_pct", 0..=50 "%", default: 0,
+    param!("beta_pct", 0..=50 "%", default: 0, when: ["mode" = "repair"],
         label: ("Failures with a common cause", "共因故障比例"),
         help: ("These failures strike all modules at once.", "这类故障会同时波及所有模块。")),
     param!("capacity", 4..=50 "/s", default: 10,
@@ -178,14 +181,6 @@ pub static PARAMS: [Param; 24] = [
             "在第 1 版中，主用模块即使每个结果都迟到，也不会被停用。",
         )),
 ];
-
-// Values of the parameter `mode`.
-const MODE_STANDBY: u16 = 1;
-const MODE_REPAIR: u16 = 2;
-// The values of the parameter `variant` that apply in every mode.
-const CORRECT: i64 = 0;
-const SAME_MISTAKE: i64 = 3;
-const SAME_ROOM: i64 = 4;
 
 /// The role for which `World::player` returns the active module.
 pub const ACTIVE_ROLE: u8 = 0;
@@ -216,7 +211,7 @@ impl Lesson for This {
         let seconds = |key| Micros::from_s(count(key).into());
         let period = |key| Micros(1_000_000 / u64::from(count(key)));
         let ppm = |key| u32::from(count(key)) * 10_000;
-        let is_standby = count("mode") == MODE_STANDBY;
+        let is_standby = kit::chosen!(params, "mode" = "standby");
         Redundancy {
             modules: count("nodes"),
             needed: if is_standby { 1 } else { count("needed").min(count("nodes")) },
@@ -234,7 +229,7 @@ impl Lesson for This {
             restart: (count("restart_s") > 0).then(|| seconds("restart_s")),
             work: period("capacity"),
             ask_every: Some(period("rate")),
-            wear: (count("mode") == MODE_REPAIR).then(|| Wear {
+            wear: (kit::chosen!(params, "mode" = "repair")).then(|| Wear {
                 mtbf: seconds("mtbf_s"),
                 mttr: seconds("mttr_s"),
                 crews: count("crews"),
@@ -255,18 +250,5 @@ impl Lesson for This {
     /// The role "active" in standby, and otherwise the role "front".
     fn roles(params: &Params) -> &'static [Role] {
         if Self::protocol(params).is_standby { &Self::ROLES[..1] } else { &Self::ROLES[2..] }
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let mode = params.get(&PARAMS, "mode");
-        let is_standby = mode == i64::from(MODE_STANDBY);
-        match key {
-            "variant" => is_standby || matches!(value, CORRECT | SAME_MISTAKE | SAME_ROOM),
-            "needed" => !is_standby,
-            "interval_ms" | "preempt" | "self_test" | "start" | "start_ok_pct" | "drill" | "drill_s" | "resend" => {
-                is_standby
-            }
-            "mtbf_s" | "mttr_s" | "crews" | "beta_pct" => mode == i64::from(MODE_REPAIR),
-            _ => true,
-        }
     }
 }

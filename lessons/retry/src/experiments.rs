@@ -9,7 +9,7 @@ use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkSettings, Micros, NodeId, Payload, World, WorldConfig};
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
-use kit::session::{Param, ParamKind, Params};
+use kit::session::{Param, Params};
 
 /// Every experiment.
 pub static EXPERIMENTS: [Experiment; 6] =
@@ -22,13 +22,9 @@ fn one_series() -> Vec<Series> {
     vec![Series { label: Text::new("measured", "实测"), tint: Tint(5) }]
 }
 
-static LAYERS_PARAMS: [Param; 1] = [Param {
-    key: "attempts",
-    label: Text::new("Attempts at each layer", "每层的尝试次数"),
-    help: Text::new("Including the first one.", "包括第一次。"),
-    kind: ParamKind::Range(1, 5, ""),
-    default: 3,
-}];
+static LAYERS_PARAMS: [Param; 1] = [kit::param!("attempts", 1..=5, default: 3,
+    label: ("Attempts at each layer", "每层的尝试次数"),
+    help: ("Including the first one.", "包括第一次。"))];
 
 fn attempts_of_layer(params: &Params) -> u32 {
     u32::try_from(params.get(&LAYERS_PARAMS, "attempts")).unwrap_or(1)

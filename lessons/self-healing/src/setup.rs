@@ -21,6 +21,7 @@ broken! {
     Variant::NeverGivesUp => {
         id: "never-gives-up",
         label: ("Never gives up", "永不放弃"),
+        when: ["mode" = "supervisor"],
         breaks: "escalates",
         found_within_runs: 20,
         example_seed: 0,
@@ -28,6 +29,7 @@ broken! {
     Variant::DependencyInLiveness => {
         id: "dependency-in-liveness",
         label: ("Liveness checks the database", "存活检查依赖数据库"),
+        when: ["mode" = "probes"],
         settings: ["mode" = "probes"],
         breaks: "kills-only-hung",
         found_within_runs: 50,
@@ -36,6 +38,7 @@ broken! {
     Variant::NoBackoff => {
         id: "no-backoff",
         label: ("Restarts without backoff", "重启不退避"),
+        when: ["mode" = "probes"],
         settings: ["mode" = "probes"],
         breaks: "restart-rate",
         found_within_runs: 20,
@@ -45,6 +48,7 @@ broken! {
     Variant::NoStartupProbe => {
         id: "no-startup-probe",
         label: ("No startup probe", "没有启动探针"),
+        when: ["mode" = "probes"],
         settings: ["mode" = "probes"],
         breaks: "spares-starting",
         found_within_runs: 20,
@@ -54,6 +58,7 @@ broken! {
     Variant::StaleWrite => {
         id: "stale-write",
         label: ("The store accepts any plan", "存储接受任何计划"),
+        when: ["mode" = "reconcile"],
         settings: ["mode" = "reconcile"],
         breaks: "no-older-version",
         found_within_runs: 50,
@@ -62,6 +67,7 @@ broken! {
     Variant::OlderVersion => {
         id: "older-version",
         label: ("Hosts forget the plan version", "主机忘记计划版本"),
+        when: ["mode" = "reconcile"],
         settings: ["mode" = "reconcile"],
         breaks: "one-instance",
         found_within_runs: 50,
@@ -71,14 +77,14 @@ broken! {
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
-    rule "restart", search_settings: ["workers" = 2] {
+    rule "restart", when: ["mode" = "probes" | "reconcile"], search_settings: ["workers" = 2] {
         line "database" => { role: Wrong, if_included: Variant::DependencyInLiveness }
         line "backoff" => { role: Needed, if_left_out: Variant::NoBackoff }
         line "reset" => { role: Wrong, if_included: Variant::ResetsAtReady }
         line "unready" => { role: Idle, if_included: Variant::KillsOnlyUnready }
         line "startup" => { role: Needed, if_left_out: Variant::NoStartupProbe }
     }
-    rule "plan", search_settings: ["resync_ms" = 800] {
+    rule "plan", when: ["mode" = "probes" | "reconcile"], search_settings: ["resync_ms" = 800] {
         line "base" => { role: Needed, if_left_out: Variant::StaleWrite }
         line "generation" => { role: Idle, if_included: Variant::ChecksGeneration }
         line "wait" => { role: Needed, if_left_out: Variant::MovesAtOnce }
@@ -109,64 +115,64 @@ pub static PARAMS: [Param; 24] = [
             "rest_for_one" => ("rest_for_one", "rest_for_one"),
             "one_for_all" => ("one_for_all", "one_for_all"),
         ],
-        default: "one_for_one",
+        default: "one_for_one", when: ["mode" = "supervisor"],
         label: ("Strategy", "重启策略"),
         help: (
             "Restarts the failed worker, the later workers too, or all workers.",
             "只重启出错的进程、连同其后的进程，或者全部重启。",
         )),
-    param!("max_r", 0..=20, default: 1,
+    param!("max_r", 0..=20, default: 1, when: ["mode" = "supervisor"],
         label: ("Restarts allowed", "允许的重启次数"),
         help: ("One more exit within the window makes a supervisor give up.", "窗口内再多一次退出，监督者就放弃。")),
-    param!("max_t_s", 1..=60 "s", default: 5,
+    param!("max_t_s", 1..=60 "s", default: 5, when: ["mode" = "supervisor"],
         label: ("Restart window", "重启窗口"),
         help: ("Older restarts do not count.", "更早的重启不计入。")),
-    param!("let_it_crash", flag, default: 0,
+    param!("let_it_crash", flag, default: 0, when: ["mode" = "supervisor"],
         label: ("Let it crash", "任其崩溃"),
         help: ("W2 exits when its call is refused.", "调用被拒绝时，W2 退出。")),
-    param!("workers", 1..=30, default: 4,
+    param!("workers", 1..=30, default: 4, when: ["mode" = "probes"],
         label: ("Workers", "工作进程数"),
         help: ("They share one database.", "它们共用一个数据库。")),
-    param!("period_ms", 200..=10000 "ms", default: 1000,
+    param!("period_ms", 200..=10000 "ms", default: 1000, when: ["mode" = "probes"],
         label: ("Probe period", "探测周期"),
         help: ("The value used is always longer than the timeout.", "实际取值总是大于超时。")),
-    param!("timeout_ms", 50..=5000 "ms", default: 500,
+    param!("timeout_ms", 50..=5000 "ms", default: 500, when: ["mode" = "probes"],
         label: ("Probe timeout", "探测超时"),
         help: ("The value used is at least four message delays.", "实际取值至少为消息延迟的四倍。")),
-    param!("threshold", 1..=10, default: 3,
+    param!("threshold", 1..=10, default: 3, when: ["mode" = "probes"],
         label: ("Failure threshold", "失败阈值"),
         help: ("A worker is killed after this many missed probes in a row.", "连续这么多次探测失败后，进程被终止。")),
-    param!("base_ms", 0..=10000 "ms", default: 1000,
+    param!("base_ms", 0..=10000 "ms", default: 1000, when: ["mode" = "probes"],
         label: ("First pause", "初始退避"),
         help: ("Each further failure doubles it. Zero turns backoff off.", "每多失败一次就加倍。零表示不退避。")),
-    param!("cap_ms", 1000..=300000 "ms", default: 30000,
+    param!("cap_ms", 1000..=300000 "ms", default: 30000, when: ["mode" = "probes"],
         label: ("Longest pause", "退避上限"),
         help: ("Doubling stops here.", "加倍到此为止。")),
-    param!("reset_s", 1..=600 "s", default: 60,
+    param!("reset_s", 1..=600 "s", default: 60, when: ["mode" = "probes"],
         label: ("Backoff reset", "退避重置"),
         help: ("Running for this long clears a worker's failures.", "进程运行这么久后，失败次数清零。")),
-    param!("jitter", flag, default: 1,
+    param!("jitter", flag, default: 1, when: ["mode" = "probes"],
         label: ("Jitter", "随机抖动"),
         help: ("Shortens each pause at random, by up to half.", "随机缩短每次退避，至多一半。")),
-    param!("max_starting", 0..=30, default: 9,
+    param!("max_starting", 0..=30, default: 9, when: ["mode" = "probes"],
         label: ("Concurrent starts", "同时启动数"),
         help: ("Zero means no limit.", "零表示不限。")),
-    param!("startup_ms", 1000..=60000 "ms", default: 4900,
+    param!("startup_ms", 1000..=60000 "ms", default: 4900, when: ["mode" = "probes"],
         label: ("Startup deadline", "启动期限"),
         help: ("A worker that takes longer to start is killed.", "启动超过这个时间的进程会被终止。")),
-    param!("work_ms", 10..=10000 "ms", default: 500,
+    param!("work_ms", 10..=10000 "ms", default: 500, when: ["mode" = "probes"],
         label: ("Database work per start", "每次启动的查询耗时"),
         help: ("The value used is always below the startup deadline.", "实际取值总是小于启动期限。")),
-    param!("lanes", 1..=4, default: 1,
+    param!("lanes", 1..=4, default: 1, when: ["mode" = "probes"],
         label: ("Concurrent database jobs", "数据库并发数"),
         help: ("Further jobs wait in a queue.", "其余查询排队等待。")),
-    param!("resync_ms", 200..=5000 "ms", default: 500,
+    param!("resync_ms", 200..=5000 "ms", default: 500, when: ["mode" = "reconcile"],
         label: ("Resync period", "重新同步周期"),
         help: ("The store repeats its state this often.", "存储每隔这么久重发一次状态。")),
-    param!("force", flag, default: 0,
+    param!("force", flag, default: 0, when: ["mode" = "reconcile"],
         label: ("Replace silent hosts", "替换失联主机"),
         help: ("Their replicas move, and may then run twice.", "迁走其上的副本，副本可能因此运行两份。")),
-    param!("grace_s", 1..=60 "s", default: 3,
+    param!("grace_s", 1..=60 "s", default: 3, when: ["mode" = "reconcile"],
         label: ("Silence allowed", "失联宽限期"),
         help: ("The value used is at least three resync periods.", "实际取值至少为重新同步周期的三倍。")),
     param!("rule", built of RULES),
@@ -264,19 +270,5 @@ impl Lesson for This {
     /// The longest repairs take about a dozen messages in sequence.
     fn pace(params: &Params) -> Micros {
         delays(params, 20).max(Micros::from_s(1))
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        // Values of `variant` are row numbers in `broken!`.
-        const NONE: i64 = 0;
-        const NEVER_GIVES_UP: i64 = 1;
-        const STALE_WRITE: i64 = 5;
-        let needed = match (key, value) {
-            ("mode" | "latency_ms" | "edition", _) | ("variant" | "rule", NONE) => return true,
-            ("rule", _) => return mode(params) != Mode::Supervisor,
-            ("strategy" | "max_r" | "max_t_s" | "let_it_crash", _) | ("variant", NEVER_GIVES_UP) => Mode::Supervisor,
-            ("resync_ms" | "force" | "grace_s", _) | ("variant", STALE_WRITE..) => Mode::Reconcile,
-            _ => Mode::Probes,
-        };
-        mode(params) == needed
     }
 }

@@ -29,6 +29,7 @@ broken! {
     Variant::OwnClock => {
         id: "own-clock",
         label: ("Stamps come from clocks", "用时钟作版本戳"),
+        when: ["mode" = "several"],
         settings: ["mode" = "several"],
         breaks: "order",
         found_within_runs: 100,
@@ -54,6 +55,7 @@ broken! {
     Variant::SameStamp => {
         id: "same-stamp",
         label: ("Stamps omit the writer", "版本戳不含写者"),
+        when: ["mode" = "several"],
         settings: ["mode" = "several"],
         breaks: "one-value",
         found_within_runs: 100,
@@ -177,10 +179,5 @@ impl Lesson for This {
     fn pace(params: &Params) -> Micros {
         let chosen = params.of(&PARAMS);
         Micros(10 * chosen.ms("latency_ms").0) + chosen.ms("resend_ms")
-    }
-    /// Two variants need several writers to do any harm.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let needs_several = [Variant::OwnClock as i64, Variant::SameStamp as i64];
-        key != "variant" || !needs_several.contains(&value) || Self::protocol(params).writers == Writers::Several
     }
 }

@@ -58,6 +58,7 @@ broken! {
     Variant::DecidesAgain => {
         id: "decides-again",
         label: ("Every service decides for itself", "每个服务各自决定"),
+        when: is_sampled,
         settings: ["mode" = "sample"],
         breaks: "sampled",
         found_within_runs: 100,
@@ -66,6 +67,7 @@ broken! {
     Variant::LateAlone => {
         id: "late-alone",
         label: ("Judges late spans by themselves", "单独判断迟到的跨度"),
+        when: is_sampled,
         settings: ["mode" = "sample"],
         breaks: "one-decision",
         found_within_runs: 1_000,
@@ -76,7 +78,7 @@ broken! {
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
-    rule "receive" {
+    rule "receive", when: ["mode" = "follow"] {
         line "arrival" => { role: Needed, if_left_out: Variant::QueueUntraced }
         line "forward" => { role: Wrong, if_included: Variant::HeaderPassedOn }
         line "job" => { role: Needed, if_left_out: Variant::ContextDropped }
@@ -116,7 +118,7 @@ pub static PARAMS: [Param; 13] = [
             "How long D works on a report. Everything else has to wait.",
             "D 处理一份报表所需的时间，其他请求都得等待。",
         )),
-    param!("percent", 1..=100 "%", default: 25,
+    param!("percent", 1..=100 "%", default: 25, when: is_sampled,
         label: ("Traces that are recorded", "记录的调用链"),
         help: ("So many traces in a hundred are recorded.", "每一百条调用链中记录多少条。")),
     param!("rule", built of RULES),
@@ -126,19 +128,19 @@ pub static PARAMS: [Param; 13] = [
             "by-trace" => ("Two, by trace ID", "两个，按调用链编号分配"),
             "in-turn" => ("Two, in turn", "两个，轮流分配"),
         ],
-        default: "one",
+        default: "one", when: is_sampled,
         label: ("Collectors", "收集器"),
         help: (
             "Where services send their spans. The stage shows only the traces at C.",
             "各服务把跨度发往何处。舞台只显示 C 上的调用链。",
         )),
-    param!("own_rates", flag, default: 0,
+    param!("own_rates", flag, default: 0, when: is_sampled,
         label: ("Separate sampling rates", "各用各的采样率"),
         help: (
             "Each service decides by the trace ID. S records half as many traces as F, and D a fifth.",
             "各服务根据调用链编号自行决定。S 的采样率是 F 的一半，D 是五分之一。",
         )),
-    param!("slow_ms", 0..=1_000 "ms", default: 0,
+    param!("slow_ms", 0..=1_000 "ms", default: 0, when: is_sampled,
         label: ("Keep traces slower than", "保留慢调用链的阈值"),
         help: (
             "The collector also keeps a trace if it has received a longer span. Zero turns this off.",
@@ -156,7 +158,7 @@ pub static PARAMS: [Param; 13] = [
             "U orders at random times. Short intervals overload D. Zero turns this off.",
             "U 在随机的时刻下单，间隔太短会使 D 过载。零表示关闭。",
         )),
-    param!("tracestate", flag, default: 0,
+    param!("tracestate", flag, default: 0, when: is_sampled,
         label: ("Send the threshold", "发送采样阈值"),
         help: (
             "Recorded calls carry the sampling threshold in a second header, tracestate.",
@@ -164,24 +166,14 @@ pub static PARAMS: [Param; 13] = [
         )),
 ];
 
-// The values of the parameter `mode`.
-const FOLLOW: i64 = 0;
-const SAMPLE: i64 = 1;
-const CLOCKS: i64 = 2;
-
-/// The values of the parameter `variant` from this one on are mistakes in sampling.
-const FIRST_SAMPLING_VARIANT: i64 = 6;
-/// The value of the parameter `rule` while the learner builds none.
-const NO_RULE: i64 = 0;
-
 /// Whether only a share of all traces is recorded.
 pub fn is_sampled(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == SAMPLE
+    kit::chosen!(params, "mode" = "sample")
 }
 
 /// Whether the story on clocks is chosen.
 pub fn has_clocks(params: &Params) -> bool {
-    params.get(&PARAMS, "mode") == CLOCKS
+    kit::chosen!(params, "mode" = "clocks")
 }
 
 impl Lesson for TracingLesson {
@@ -218,15 +210,6 @@ impl Lesson for TracingLesson {
         }
         tracing.variants = kit::variants(params, &PARAMS, VARIANT_BY_CHOICE);
         tracing
-    }
-    /// Settings for sampling are offered only in the mode that samples.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        match key {
-            "variant" => value < FIRST_SAMPLING_VARIANT || is_sampled(params),
-            "percent" | "collectors" | "own_rates" | "slow_ms" | "tracestate" => is_sampled(params),
-            "rule" => value == NO_RULE || params.get(&PARAMS, "mode") == FOLLOW,
-            _ => true,
-        }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
         kit::world(seed, params.ms(&PARAMS, "latency_ms"))

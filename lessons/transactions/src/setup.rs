@@ -20,6 +20,7 @@ broken! {
     Variant::CoordinatorNoLog => {
         id: "coordinator-no-log",
         label: ("Decision in memory only", "决定只在内存里"),
+        when: ["mode" = "2pc"],
         breaks: "atomic",
         found_within_runs: 100,
         example_settings: ["help" = "off"],
@@ -28,6 +29,7 @@ broken! {
     Variant::VoteForgotten => {
         id: "vote-forgotten",
         label: ("Promise in memory only", "承诺只在内存里"),
+        when: ["mode" = "2pc"],
         breaks: "money",
         found_within_runs: 100,
         example_seed: 1,
@@ -35,6 +37,7 @@ broken! {
     Variant::MajorityCommits => {
         id: "majority-commits",
         label: ("A majority is enough", "过半同意就提交"),
+        when: ["mode" = "2pc"],
         breaks: "all-yes",
         found_within_runs: 100,
         example_seed: 1,
@@ -42,6 +45,7 @@ broken! {
     Variant::DoubtAborts => {
         id: "doubt-aborts",
         label: ("A bank in doubt gives up", "存疑的银行自行中止"),
+        when: ["mode" = "2pc"],
         breaks: "atomic",
         found_within_runs: 100,
         example_seed: 1,
@@ -49,6 +53,7 @@ broken! {
     Variant::UnnumberedDecision => {
         id: "unnumbered-decision",
         label: ("Decisions without a number", "决定不带事务编号"),
+        when: ["mode" = "2pc"],
         breaks: "atomic",
         found_within_runs: 100,
         example_seed: 1,
@@ -56,6 +61,7 @@ broken! {
     Variant::TimeoutDecides => {
         id: "timeout-decides",
         label: ("A timeout decides", "超时就自行决定"),
+        when: ["mode" = "3pc"],
         settings: ["mode" = "3pc"],
         breaks: "atomic",
         found_within_runs: 200,
@@ -64,6 +70,7 @@ broken! {
     Variant::UndoTwice => {
         id: "undo-twice",
         label: ("Compensates twice", "重复补偿"),
+        when: ["mode" = "saga"],
         settings: ["mode" = "saga"],
         breaks: "money",
         found_within_runs: 100,
@@ -72,6 +79,7 @@ broken! {
     Variant::NoTombstone => {
         id: "no-tombstone",
         label: ("No tombstone", "不留墓碑"),
+        when: ["mode" = "saga"],
         settings: ["mode" = "saga", "latency_ms" = 400, "step_ms" = 10],
         breaks: "money",
         found_within_runs: 200,
@@ -207,16 +215,5 @@ impl Lesson for This {
     fn pace(params: &Params) -> Micros {
         let protocol = Self::protocol(params);
         protocol.resend().max(protocol.doubt).max(protocol.step_timeout)
-    }
-
-    /// Each variant belongs to one protocol.
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let mode = match VARIANT_BY_CHOICE.get(value as usize).filter(|_| key == "variant") {
-            None | Some(Variant::None) => return true,
-            Some(Variant::TimeoutDecides) => Mode::ThreePhase,
-            Some(Variant::UndoTwice | Variant::NoTombstone) => Mode::Saga,
-            Some(_) => Mode::TwoPhase,
-        };
-        Self::protocol(params).mode == mode
     }
 }

@@ -15,7 +15,7 @@ use engine::sim::{
 };
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary, Theory};
-use kit::session::{Param, ParamKind, Params};
+use kit::session::{Param, Params};
 
 /// The random stream that decides which nodes are down; nodes and links draw from lower-numbered streams.
 const DOWN_STREAM: u64 = 1 << 33;
@@ -110,16 +110,12 @@ const NINE_MODULES: usize = 3;
 /// The number of modules in each series of [`RELIABILITY`].
 const SIZES: [u16; 4] = [1, 3, 5, 9];
 
-static RELIABILITY_PARAMS: [Param; 1] = [Param {
-    key: "voter_pct",
-    label: Text::new("Reliability of the voter", "表决器正确的概率"),
-    help: Text::new(
-        "Every output passes through the voter, even that of a single module.",
-        "每个输出都要经过表决器，单个模块的输出也不例外。",
-    ),
-    kind: ParamKind::Range(0, 100, "%"),
-    default: 100,
-}];
+static RELIABILITY_PARAMS: [Param; 1] = [kit::param!("voter_pct", 0..=100 "%", default: 100,
+label: ("Reliability of the voter", "表决器正确的概率"),
+help: (
+    "Every output passes through the voter, even that of a single module.",
+    "每个输出都要经过表决器，单个模块的输出也不例外。",
+))];
 
 fn voter_reliability(params: &Params) -> f64 {
     f64::from(number(params, &RELIABILITY_PARAMS, "voter_pct")) / 100.0
@@ -239,27 +235,15 @@ const VOTERS: Experiment = Experiment {
 };
 
 static AVAILABILITY_PARAMS: [Param; 3] = [
-    Param {
-        key: "nodes",
-        label: Text::new("Representatives (v)", "副本数 v"),
-        help: Text::new("Each has one vote.", "每个副本一票。"),
-        kind: ParamKind::Range(1, 9, ""),
-        default: 5,
-    },
-    Param {
-        key: "r",
-        label: Text::new("Votes for a read (r)", "读所需票数 r"),
-        help: Text::new("Limited to the total number of votes.", "不超过总票数。"),
-        kind: ParamKind::Range(1, 9, ""),
-        default: 2,
-    },
-    Param {
-        key: "w",
-        label: Text::new("Votes for an update (w)", "更新所需票数 w"),
-        help: Text::new("Limited to the total number of votes.", "不超过总票数。"),
-        kind: ParamKind::Range(1, 9, ""),
-        default: 4,
-    },
+    kit::param!("nodes", 1..=9, default: 5,
+        label: ("Representatives (v)", "副本数 v"),
+        help: ("Each has one vote.", "每个副本一票。")),
+    kit::param!("r", 1..=9, default: 2,
+        label: ("Votes for a read (r)", "读所需票数 r"),
+        help: ("Limited to the total number of votes.", "不超过总票数。")),
+    kit::param!("w", 1..=9, default: 4,
+        label: ("Votes for an update (w)", "更新所需票数 w"),
+        help: ("Limited to the total number of votes.", "不超过总票数。")),
 ];
 
 /// The total of votes, and the votes for a read and for an update, which are capped at that total.

@@ -1,8 +1,8 @@
 //! The guarantees of the three modes. Each mode has its monitors in its own folder.
 
 use super::quorum::properties::{answered, asked};
-use super::setup::{BROKEN, PARAMS, QUORUM};
-use super::{Mode, Record, VotingLesson, World, byzantine, majority, quorum};
+use super::setup::BROKEN;
+use super::{Mode, Record, VotingLesson as This, World, byzantine, majority, quorum};
 use crate::protocol::quorum::Quorum;
 use crate::protocol::{self, Voting};
 use engine::checks::Watch;
@@ -21,7 +21,7 @@ pub enum Reuse {
     Noticed,
 }
 
-impl Claims for VotingLesson {
+impl Claims for This {
     const BREAKAGES: &'static [Breakage] = &BROKEN;
     const SERVICES: &'static [Service<Voting>] = &[
         Service::new("output-again").failing_with(is_failure),
@@ -66,7 +66,7 @@ impl Claims for VotingLesson {
     fn further_faults(params: &Params, setting: &Setting, random: &mut Random) -> Vec<Planned> {
         let mut acts = Vec::new();
         for &id in &setting.clients {
-            if params.get(&PARAMS, "mode") == QUORUM && random.below(2) == 0 {
+            if kit::chosen!(params, "mode" = "quorum") && random.below(2) == 0 {
                 acts.push(Planned {
                     at: random.span(Micros::ZERO, setting.faults_for - setting.pace),
                     input: Input::node(id, NodeFault::Crash),

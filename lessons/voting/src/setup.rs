@@ -9,7 +9,7 @@ use crate::protocol::quorum::{self, Quorum};
 use engine::i18n::Text;
 use engine::protocols::variants::{Variant, Variants};
 use engine::sim::{Latency, LinkSettings, Micros, WorldConfig};
-use kit::session::{About, Built, Lesson, Param, Params, Rows, Stage};
+use kit::session::{About, Lesson, Param, Params, Rows, Stage};
 use kit::{broken, built, param};
 
 /// The lesson's entry on the map.
@@ -32,6 +32,7 @@ broken! {
     Bug::Majority(majority::Variant::FirstAnswer) => {
         id: "first-answer",
         label: ("Majority: takes the first answer", "多数表决：采用最先到的答案"),
+        when: ["mode" = "majority"],
         settings: ["mode" = "majority"],
         breaks: "right-output",
         found_within_runs: 100,
@@ -41,6 +42,7 @@ broken! {
     Bug::Majority(majority::Variant::HalfIsEnough) => {
         id: "half-is-enough",
         label: ("Majority: half is enough", "多数表决：半数即可"),
+        when: ["mode" = "majority"],
         settings: ["mode" = "majority", "modules" = 5],
         breaks: "right-output",
         found_within_runs: 1_000,
@@ -49,6 +51,7 @@ broken! {
     Bug::Majority(majority::Variant::OfThoseThatCame) => {
         id: "of-those-that-came",
         label: ("Majority: ignores silent modules", "多数表决：只在到达的答案中取多数"),
+        when: ["mode" = "majority"],
         settings: ["mode" = "majority"],
         breaks: "right-output",
         found_within_runs: 1_000,
@@ -57,6 +60,7 @@ broken! {
     Bug::Majority(majority::Variant::InputUnchecked) => {
         id: "input-unchecked",
         label: ("Majority: counts answers to earlier inputs", "多数表决：不核对输入编号"),
+        when: ["mode" = "majority"],
         settings: ["mode" = "majority"],
         breaks: "right-output",
         found_within_runs: 100,
@@ -65,6 +69,7 @@ broken! {
     Bug::Quorum(quorum::Variant::HalfPasses) => {
         id: "half-passes",
         label: ("Quorum: half the votes suffice", "法定人数：半数即通过"),
+        when: ["mode" = "quorum"],
         settings: ["mode" = "quorum"],
         breaks: "one-update-a-version",
         found_within_runs: 100,
@@ -74,6 +79,7 @@ broken! {
     Bug::Quorum(quorum::Variant::ReadsOne) => {
         id: "reads-one",
         label: ("Quorum: reads only one copy", "法定人数：只读一个副本"),
+        when: ["mode" = "quorum"],
         settings: ["mode" = "quorum"],
         breaks: "fresh-read",
         found_within_runs: 100,
@@ -83,6 +89,7 @@ broken! {
     Bug::Quorum(quorum::Variant::VersionUnchecked) => {
         id: "version-unchecked",
         label: ("Quorum: versions unchecked", "法定人数：不比较版本"),
+        when: ["mode" = "quorum"],
         settings: ["mode" = "quorum"],
         breaks: "one-update-a-version",
         found_within_runs: 1_000,
@@ -91,6 +98,7 @@ broken! {
     Bug::Quorum(quorum::Variant::DoubtAbandons) => {
         id: "doubt-abandons",
         label: ("Quorum: unlocks on timeout", "法定人数：存疑即放弃"),
+        when: ["mode" = "quorum"],
         settings: ["mode" = "quorum"],
         breaks: "one-update-a-version",
         found_within_runs: 5_000,
@@ -100,6 +108,7 @@ broken! {
     Bug::TooFewGenerals => {
         id: "three-m",
         label: ("Byzantine: only 3m generals", "拜占庭：只有 3m 个将军"),
+        when: ["mode" = "byzantine"],
         settings: ["mode" = "byzantine"],
         breaks: "ic2",
         found_within_runs: 100,
@@ -109,6 +118,7 @@ broken! {
     Bug::Byzantine(byzantine::Variant::OneRoundShort) => {
         id: "one-round-short",
         label: ("Byzantine: one round short", "拜占庭：少一轮消息"),
+        when: ["mode" = "byzantine"],
         settings: ["mode" = "byzantine", "generals" = 7, "m" = 2],
         breaks: "ic1",
         found_within_runs: 5_000,
@@ -117,6 +127,7 @@ broken! {
     Bug::Byzantine(byzantine::Variant::TieKeepsOwn) => {
         id: "tie-keeps-own",
         label: ("Byzantine: ties favour the order received", "拜占庭：平票时各信所闻"),
+        when: ["mode" = "byzantine"],
         settings: ["mode" = "byzantine", "generals" = 5],
         breaks: "ic1",
         found_within_runs: 1_000,
@@ -126,14 +137,14 @@ broken! {
 
 // The exercise of the tab *Build*, in which the learner picks the lines of a rule. An `Idle` line changes nothing.
 built! {
-    rule "update" {
+    rule "update", when: ["mode" = "quorum"] {
         line "silent" => { role: Wrong, if_included: quorum::Variant::SilenceAgrees }
         line "newer" => { role: Needed, if_left_out: quorum::Variant::VersionUnchecked }
         line "voteless" => { role: Idle, if_included: quorum::Variant::VotelessIgnored }
         line "half" => { role: Needed, if_left_out: quorum::Variant::HalfPasses }
         line "one" => { role: Needed, if_left_out: quorum::Variant::AgreesAgain }
     }
-    rule "order" {
+    rule "order", when: ["mode" = "byzantine"] {
         line "majority" => { role: Needed, if_left_out: byzantine::Variant::ReportsIgnored }
         line "all" => { role: Wrong, if_included: byzantine::Variant::AttackNeedsAll }
         line "pass-on" => { role: Needed, if_left_out: byzantine::Variant::OneRoundShort }
@@ -159,43 +170,43 @@ pub static PARAMS: [Param; 16] = [
             "Leaves out one rule of its kind of voting. The other kinds are not affected.",
             "去掉所属方式的一条规则，对其他方式没有影响。",
         )),
-    param!("modules", one of [1, 3, 5, 7, 9], default: 3,
+    param!("modules", one of [1, 3, 5, 7, 9], default: 3, when: ["mode" = "majority"],
         label: ("Majority: modules", "多数表决：模块数"),
         help: ("Fewer than half of them may be wrong.", "可以容忍不到半数的模块出错。")),
-    param!("voters", one of [1, 3], default: 1,
+    param!("voters", one of [1, 3], default: 1, when: ["mode" = "majority"],
         label: ("Majority: voters", "多数表决：表决器数"),
         help: (
             "With three, the client uses the output that two of them agree on.",
             "有三个时，客户端采用其中两个一致的输出。",
         )),
-    param!("module_fault_pct", 0..=100 "%", default: 0,
+    param!("module_fault_pct", 0..=100 "%", default: 0, when: ["mode" = "majority"],
         label: ("Majority: a module is wrong", "多数表决：模块出错概率"),
         help: ("The probability for each input, independent of the others.", "每个输入各自独立的出错概率。")),
-    param!("voter_fault_pct", 0..=100 "%", default: 0,
+    param!("voter_fault_pct", 0..=100 "%", default: 0, when: ["mode" = "majority"],
         label: ("Majority: a voter is wrong", "多数表决：表决器出错概率"),
         help: ("The probability for each input, independent of the others.", "每个输入各自独立的出错概率。")),
-    param!("nodes", 3..=7, default: 5,
+    param!("nodes", 3..=7, default: 5, when: ["mode" = "quorum"],
         label: ("Quorum: representatives", "法定人数：副本数"),
         help: (
             "Each stores a copy, and has one vote unless you choose otherwise.",
             "每个副本保存一份数据，默认各有一票。",
         )),
-    param!("first_votes", 1..=5, default: 1,
+    param!("first_votes", 1..=5, default: 1, when: ["mode" = "quorum"],
         label: ("Quorum: votes of the first representative", "法定人数：首个副本的票数"),
         help: ("The others have one each.", "其余副本各有一票。")),
-    param!("r", 0..=11, default: 0,
+    param!("r", 0..=11, default: 0, when: ["mode" = "quorum"],
         label: ("Quorum: votes for a read (r)", "法定人数：读所需票数 r"),
         help: ("Zero: more than half of all votes.", "0 表示超过总票数的一半。")),
-    param!("w", 0..=11, default: 0,
+    param!("w", 0..=11, default: 0, when: ["mode" = "quorum"],
         label: ("Quorum: votes for an update (w)", "法定人数：更新所需票数 w"),
         help: ("Zero: more than half of all votes.", "0 表示超过总票数的一半。")),
-    param!("clients", 1..=3, default: 2,
+    param!("clients", 1..=3, default: 2, when: ["mode" = "quorum"],
         label: ("Quorum: clients", "法定人数：客户端数"),
         help: ("Two can update at the same time.", "两个客户端可以同时更新。")),
-    param!("generals", 3..=7, default: 4,
+    param!("generals", 3..=7, default: 4, when: ["mode" = "byzantine"],
         label: ("Byzantine: generals (n)", "拜占庭：将军数 n"),
         help: ("More than 3m generals are needed to tolerate m traitors.", "要容忍 m 个叛徒，需要多于 3m 个将军。")),
-    param!("m", 0..=2, default: 1,
+    param!("m", 0..=2, default: 1, when: ["mode" = "byzantine"],
         label: ("Byzantine: traitors tolerated (m)", "拜占庭：容忍叛徒数 m"),
         help: ("OM(m) takes m + 1 rounds of messages.", "OM(m) 需要 m + 1 轮消息。")),
     param!(latency 1..=5_000, default: 20),
@@ -205,19 +216,19 @@ pub static PARAMS: [Param; 16] = [
             "usual" => ("Introduction", "入门"),
             "three-generals" => ("Why three generals are too few", "为什么三位将军不够"),
         ],
-        default: "usual",
+        default: "usual", when: offers_story,
         label: ("Story", "故事"),
         help: ("Chooses the cards and the questions. The protocol is the same.", "只决定卡片和问题，协议不变。")),
 ];
 
-// The values of the parameter `mode`.
-const MAJORITY: i64 = 0;
-pub const QUORUM: i64 = 1;
-const BYZANTINE: i64 = 2;
-
 /// Whether the story about three generals is chosen.
 fn tells_three_generals(params: &Params) -> bool {
     params.place(&PARAMS, "story", &[false, true])
+}
+
+/// The story about three generals disables tasks in every mode, so the learner must always be able to turn it off.
+fn offers_story(params: &Params) -> bool {
+    tells_three_generals(params) || kit::chosen!(params, "mode" = "byzantine")
 }
 
 impl Lesson for VotingLesson {
@@ -237,10 +248,12 @@ impl Lesson for VotingLesson {
     const ROWS: Option<Rows<Voting>> = Some(Rows::new(words::message, words::note, view::facts));
 
     fn protocol(params: &Params) -> Voting {
-        match params.get(&PARAMS, "mode") {
-            MAJORITY => Voting::Majority(majority(params)),
-            QUORUM => Voting::Quorum(quorum(params)),
-            _ => Voting::Byzantine(byzantine(params)),
+        if kit::chosen!(params, "mode" = "majority") {
+            Voting::Majority(majority(params))
+        } else if kit::chosen!(params, "mode" = "quorum") {
+            Voting::Quorum(quorum(params))
+        } else {
+            Voting::Byzantine(byzantine(params))
         }
     }
     fn config(params: &Params, seed: u64) -> WorldConfig {
@@ -250,28 +263,6 @@ impl Lesson for VotingLesson {
     }
     fn pace(params: &Params) -> Micros {
         mean_delay_times(params, 20)
-    }
-    fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let required_mode = match key {
-            "variant" => match VARIANT_BY_CHOICE.get(value as usize) {
-                Some(Bug::Majority(_)) => MAJORITY,
-                Some(Bug::Quorum(_)) => QUORUM,
-                Some(Bug::Byzantine(_) | Bug::TooFewGenerals) => BYZANTINE,
-                Some(Bug::None) | None => return true,
-            },
-            "rule" => match Built::of(&RULES, value).map(|built| built.rule.id) {
-                Some("update") => QUORUM,
-                Some(_) => BYZANTINE,
-                None => return true,
-            },
-            "modules" | "voters" | "module_fault_pct" | "voter_fault_pct" => MAJORITY,
-            "nodes" | "first_votes" | "r" | "w" | "clients" => QUORUM,
-            // This story disables tasks in every mode, so the learner must always be able to turn it off.
-            "story" if tells_three_generals(params) => return true,
-            "generals" | "m" | "story" => BYZANTINE,
-            _ => return true,
-        };
-        params.get(&PARAMS, "mode") == required_mode
     }
 }
 

@@ -31,6 +31,7 @@ pub(super) const fn client_timeout(default: i64) -> Param {
         ),
         kind: ParamKind::Range(50, 5_000, "ms"),
         default,
+        when: None,
     }
 }
 

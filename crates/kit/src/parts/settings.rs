@@ -142,7 +142,7 @@ pub const fn joined<const N: usize>(parts: &[&[Setting]]) -> [Setting; N] {
 /// The choices of the parameter `edition`, from 1 to `NEWEST`.
 pub const fn editions<const NEWEST: usize>() -> [Choice; NEWEST] {
     const NAMES: [&str; 9] = ["1", "2", "3", "4", "5", "6", "7", "8", "9"];
-    let mut choices = [const { Choice { value: 0, name: "", label: Text::new("", "") } }; NEWEST];
+    let mut choices = [const { Choice { value: 0, name: "", label: Text::new("", ""), when: None } }; NEWEST];
     let mut index = 0;
     while index < NEWEST {
         let label = match NEWEST - index {
@@ -151,7 +151,7 @@ pub const fn editions<const NEWEST: usize>() -> [Choice; NEWEST] {
             _ => Text::new("As in still older links", "与更早的链接相同"),
         };
         // A constant function cannot drop a `Text`, so the placeholder is forgotten.
-        let choice = Choice { value: index as i64 + 1, name: NAMES[index], label };
+        let choice = Choice { value: index as i64 + 1, name: NAMES[index], label, when: None };
         core::mem::forget(core::mem::replace(&mut choices[index], choice));
         index += 1;
     }
@@ -198,6 +198,23 @@ mod tests {
             assert!(catch_unwind(|| by_name(&PARAMS, [(key, word)])).is_err(), "{key} = {word}");
         }
         assert!(catch_unwind(|| position(&["a", "b"], "c")).is_err());
+    }
+
+    #[test]
+    fn a_row_is_offered_only_when_its_condition_holds() {
+        use crate::session::Params;
+        fn is_fast(params: &Params) -> bool {
+            params.is_on(&ROWS, "fast")
+        }
+        static ROWS: [Param; 2] = [
+            param!("fast", flag, default: 0, label: ("Fast", "快"), help: ("Whether.", "是否。")),
+            param!("gear", among ["low" => ("Low", "低"), "high" => ("High", "高") when is_fast], default: "low",
+                label: ("Gear", "档位"), help: ("Which.", "哪一档。")),
+        ];
+        let slow = Params::defaults(&ROWS);
+        let fast = slow.with(&ROWS, "fast", 1).unwrap();
+        assert_eq!([0, 1].map(|gear| slow.offers(&ROWS, "gear", gear)), [true, false]);
+        assert_eq!([0, 1].map(|gear| fast.offers(&ROWS, "gear", gear)), [true, true]);
     }
 
     #[test]

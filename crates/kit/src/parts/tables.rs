@@ -35,6 +35,37 @@ macro_rules! given {
     };
 }
 
+/// The number of a choice, by its name: `choice!("mode" = "hybrid")`. A name that is not there does not compile.
+#[macro_export]
+macro_rules! choice {
+    ($key:literal = $value:literal) => {
+        const { $crate::by_name(<This as $crate::session::Lesson>::PARAMS, [($key, concat!($value))])[0].1 }
+    };
+}
+
+/// Whether a parameter has one of these values: `chosen!(params, "mode" = "hybrid" | "backup")`.
+#[macro_export]
+macro_rules! chosen {
+    ($params:expr, $key:literal = $($value:literal)|+) => {{
+        let value = $params.get(<This as $crate::session::Lesson>::PARAMS, $key);
+        $(value == $crate::choice!($key = $value))||+
+    }};
+}
+
+/// The [`Condition`](crate::session::Condition) that follows `when` in a row.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! condition {
+    () => { None };
+    ([$($key:literal = $($value:literal)|+),+]) => {{
+        fn holds(params: &$crate::session::Params) -> bool {
+            $($crate::chosen!(params, $key = $($value)|+))&&+
+        }
+        Some(holds)
+    }};
+    ($function:ident) => { Some($function) };
+}
+
 /// A parameter of a lesson or an experiment.
 ///
 /// ```text
@@ -51,6 +82,10 @@ macro_rules! given {
 /// | `among ["name" => ("English", "中文")]` | these names, numbered from zero; `among from 1 […]` starts at one |
 /// | `variants VARIANTS` | the rows of [`broken`](crate::broken); it takes only `help` |
 /// | `built of RULES` | the rules of [`built`](crate::built); it takes nothing else |
+///
+/// With `when: ["mode" = "hybrid" | "backup"]` after the default, the page offers the parameter only under those
+/// settings. All keys in the list must fit. The name of a `fn(&Params) -> bool` may stand in the list's place. A single
+/// choice takes its condition after its label: `"ring" => ("Ring", "环") when ["mode" = "snapshots"]`.
 ///
 /// `param!(latency 1..=100, default: 20)` is the mean delay in milliseconds that [`crate::world`] takes.
 /// `param!(edition, newest: 2, help: (…))` is appended to the parameters of a corrected lesson. Its help says what the
@@ -76,6 +111,7 @@ macro_rules! param {
                 value: $value,
                 name: stringify!($value),
                 label: $crate::engine::i18n::Text::new(stringify!($value), stringify!($value)),
+                when: None,
             }),+]
         }), $default, $($texts)+)
     };
@@ -83,8 +119,8 @@ macro_rules! param {
         $crate::param!($key, among from 0 [$($names)+], $($rest)+)
     };
     (
-        $key:literal, among from $first:literal [$($name:literal => $label:tt),+ $(,)?], default: $default:literal,
-        $($texts:tt)+
+        $key:literal, among from $first:literal [$($name:literal => $label:tt $(when $when:tt)?),+ $(,)?],
+        default: $default:literal, $($texts:tt)+
     ) => {
         $crate::param!(@ $key, $crate::session::ParamKind::Choice(const {
             const NAMES: &[&str] = &[$($name),+];
@@ -92,6 +128,7 @@ macro_rules! param {
                 value: $crate::position(NAMES, $name) + $first,
                 name: $name,
                 label: $crate::engine::i18n::Text::new $label,
+                when: $crate::condition!($($when)?),
             }),+]
         }), $crate::position(&[$($name),+], $default) + $first, $($texts)+)
     };
@@ -107,13 +144,14 @@ macro_rules! param {
     ($key:literal, $low:literal..=$high:literal $($unit:literal)?, default: $default:literal, $($texts:tt)+) => {
         $crate::param!(@ $key, $crate::session::ParamKind::Range($low, $high, concat!($($unit)?)), $default, $($texts)+)
     };
-    (@ $key:literal, $kind:expr, $default:expr, label: $label:tt, help: $help:tt $(,)?) => {
+    (@ $key:literal, $kind:expr, $default:expr, $(when: $when:tt,)? label: $label:tt, help: $help:tt $(,)?) => {
         $crate::session::Param {
             key: $key,
             label: $crate::engine::i18n::Text::new $label,
             help: $crate::engine::i18n::Text::new $help,
             kind: $kind,
             default: $default,
+            when: $crate::condition!($($when)?),
         }
     };
 }
@@ -184,6 +222,7 @@ macro_rules! listed_stories {
 ///     Variant::NoLease => {
 ///         id: "no-lease",
 ///         label: ("No lease", "没有租约"),
+///         when: ["mode" = "cache"],
 ///         settings: ["clients" = 2],
 ///         breaks: "fresh",
 ///         found_within_runs: 100,
@@ -195,7 +234,7 @@ macro_rules! listed_stories {
 ///
 /// With the `settings`, a search under random faults must break the property within so many runs. The example is the
 /// smallest run that shows the bug. Its settings come on top, and its script is `scripts/variant.<id>.txt`. Both lists
-/// of settings are optional.
+/// of settings are optional, and so is `when`, which is as in [`param`](crate::param).
 ///
 /// The macro defines `VARIANTS`, the choices of the parameter `variant`; `VARIANT_BY_CHOICE`, the protocol's variant for
 /// each choice; and `BROKEN`. Links store a row's position, so add new rows at the end.
@@ -211,6 +250,7 @@ macro_rules! broken {
     (@ $correct_label:tt $({
         id: $id:literal,
         label: $label:tt,
+        $(when: $when:tt,)?
         $(settings: [$($settings:tt)*],)?
         breaks: $property:literal,
         found_within_runs: $runs:literal,
@@ -220,11 +260,17 @@ macro_rules! broken {
         const NAMES: &[&str] = &["none", $($id),+];
 
         static VARIANTS: [$crate::session::Choice; NAMES.len()] = [
-            $crate::session::Choice { value: 0, name: "none", label: $crate::engine::i18n::Text::new $correct_label },
+            $crate::session::Choice {
+                value: 0,
+                name: "none",
+                label: $crate::engine::i18n::Text::new $correct_label,
+                when: None,
+            },
             $($crate::session::Choice {
                 value: $crate::position(NAMES, $id),
                 name: $id,
                 label: $crate::engine::i18n::Text::new $label,
+                when: $crate::condition!($($when)?),
             }),+
         ];
 
@@ -259,16 +305,17 @@ macro_rules! broken {
 ///
 /// A line has its [role](crate::session::Part), and the variant that the protocol runs if a needed line is left out, or
 /// another line is included. The optional `search_settings` come on top of those of the rule's task, so that the search
-/// finds each mistake quickly.
+/// finds each mistake quickly. Before them, `when` may say [when the rule is offered](crate::param).
 #[macro_export]
 macro_rules! built {
-    ($(rule $rule:literal $(, search_settings: [$($key:literal = $value:literal),+])? {
+    ($(rule $rule:literal $(, when: $when:tt)? $(, search_settings: [$($key:literal = $value:literal),+])? {
         $(line $line:literal => { role: $role:ident, $condition:ident: $variant:path })+
     })+) => {
         /// The rules that a learner can build.
         pub static RULES: [$crate::session::Rule; const { [$($rule),+].len() }] = [
             $($crate::session::Rule {
                 id: $rule,
+                when: $crate::condition!($($when)?),
                 tried_in: &[$($(($key, concat!($value))),+)?],
                 lines: &[$($crate::session::Line {
                     id: $line,

@@ -54,7 +54,7 @@ pub use lesson::logs::{LogWords, Logs, ReadLogs};
 pub use lesson::node_facts::NodeFacts;
 pub use lesson::outlook::{Outlook, Progress};
 pub use lesson::param_reader::Chosen;
-pub use lesson::params::{Choice, EDITION, Param, ParamError, ParamKind, Params, VARIANT, span, span_ends};
+pub use lesson::params::{Choice, Condition, EDITION, Param, ParamError, ParamKind, Params, VARIANT, span, span_ends};
 pub use lesson::recent_events::{Seen, SeenMessage};
 pub use lesson::rows::{Exchange, MessageKind, MessageRow, NoteRow, Phase, Rank, Rows, Wanted};
 pub use lesson::rule::{BUILT_RUNS, Built, Line, Part, RULE, Rule, asked_rule, built_task, rules};

@@ -1,7 +1,9 @@
 //! The choices of a design: their prices, the levels that offer them, and what they need of each other.
 
+use crate::DesignLesson as This;
 use crate::setup::PARAMS;
 use engine::i18n::{Text, text};
+use kit::choice;
 use kit::session::{Param, Params};
 use serde::{Deserialize, Serialize};
 
@@ -54,40 +56,29 @@ const TABLE: [Offer; 14] = [
 ];
 
 /// The value of [`Standby`] for three copies.
-pub const RAFT: u8 = 4;
+pub const RAFT: u8 = choice!("standby" = "raft") as u8;
 
 /// The other values of the choices that are not counts.
 pub(super) mod value {
+    use super::{This, choice};
+
     pub const OFF: u8 = 0;
     pub const ON: u8 = 1;
 
-    // Checks
-    pub const SHALLOW: u8 = 1;
-    pub const DEEP: u8 = 2;
-
-    // Retries
-    pub const AT_ONCE: u8 = 1;
-    pub const BACKOFF: u8 = 2;
-
-    // Payment
-    pub const TIMEOUT: u8 = 1;
-    pub const BREAKER: u8 = 2;
-
-    // Queue
-    pub const ENDLESS: u8 = 0;
-    pub const BOUNDED: u8 = 1;
-
-    // Database
-    pub const SMALL: u8 = 0;
-    pub const LARGE: u8 = 1;
-
-    // Standby
-    pub const ASYNC: u8 = 1;
-    pub const SYNC: u8 = 2;
-    pub const SEMI: u8 = 3;
-
-    // Backup
-    pub const LOG: u8 = 2;
+    pub const SHALLOW: u8 = choice!("checks" = "shallow") as u8;
+    pub const DEEP: u8 = choice!("checks" = "deep") as u8;
+    pub const AT_ONCE: u8 = choice!("retries" = "at-once") as u8;
+    pub const BACKOFF: u8 = choice!("retries" = "backoff") as u8;
+    pub const TIMEOUT: u8 = choice!("payment" = "timeout") as u8;
+    pub const BREAKER: u8 = choice!("payment" = "breaker") as u8;
+    pub const ENDLESS: u8 = choice!("queue" = "endless") as u8;
+    pub const BOUNDED: u8 = choice!("queue" = "bounded") as u8;
+    pub const SMALL: u8 = choice!("database" = "small") as u8;
+    pub const LARGE: u8 = choice!("database" = "large") as u8;
+    pub const ASYNC: u8 = choice!("standby" = "async") as u8;
+    pub const SYNC: u8 = choice!("standby" = "sync") as u8;
+    pub const SEMI: u8 = choice!("standby" = "semi") as u8;
+    pub const LOG: u8 = choice!("backup" = "log") as u8;
 }
 
 impl Choice {

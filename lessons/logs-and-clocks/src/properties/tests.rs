@@ -1,8 +1,8 @@
 //! Each property is violated by its broken variant, and holds for the correct protocol under the same inputs.
 
 use super::{ClocksLesson, properties};
+use crate::ClocksLesson as This;
 use crate::protocol::{Clocks, Order, Request, Variant};
-use crate::setup::{MODE_BACKUP, MODE_COUNTERS};
 use engine::checks::{Verdict, Watch};
 use engine::sim::{DiskFault, Input, Latency, LinkSettings, Micros, NodeFault, NodeId, Schedule, WorldConfig};
 use kit::ask;
@@ -199,13 +199,14 @@ fn steps_of_a_long_run(mode: i64, first: &[Input]) -> u32 {
 
 #[test]
 fn requests_keep_a_run_going_for_100_000_steps() {
-    assert!(steps_of_a_long_run(MODE_COUNTERS, &[]) >= 100_000);
+    assert!(steps_of_a_long_run(kit::choice!("mode" = "counters"), &[]) >= 100_000);
 }
 
 #[test]
 fn a_small_backup_does_not_shorten_a_run() {
     for backup in [Request::BackUp(3), Request::Snapshot] {
-        let steps = steps_of_a_long_run(MODE_BACKUP, &[ask(B1, &Request::Pay(B2)), ask(L, &backup)]);
+        let steps =
+            steps_of_a_long_run(kit::choice!("mode" = "backup"), &[ask(B1, &Request::Pay(B2)), ask(L, &backup)]);
         assert!(steps >= 100_000, "{backup:?}: {steps}");
     }
 }
@@ -213,5 +214,5 @@ fn a_small_backup_does_not_shorten_a_run() {
 #[test]
 fn a_backup_that_needs_the_whole_log_counts_as_work() {
     // The log's index covers only the first 16 entries in each order.
-    assert!(steps_of_a_long_run(MODE_BACKUP, &[ask(L, &Request::BackUp(17))]) < 10_000);
+    assert!(steps_of_a_long_run(kit::choice!("mode" = "backup"), &[ask(L, &Request::BackUp(17))]) < 10_000);
 }

@@ -1,6 +1,6 @@
 //! One slow worker holds up the whole job, unless its tasks get backup attempts.
 
-use super::{Card, SECOND_REDUCE, STRAGGLER_STORY, Script, coordinator, is_chosen, run_message, start};
+use super::{Card, SECOND_REDUCE, Script, coordinator, is_chosen, run_message, start};
 use crate::MapReduceLesson as This;
 use crate::job::{Step, W1, W2, W3, has_ended, job, maps_done};
 use crate::protocol::{COORDINATOR, MapReduce, Message, Note, STORE, STRAGGLES, Task};
@@ -16,7 +16,9 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| is_chosen(params, STRAGGLER_STORY) && This::protocol(params).backup_after.is_some())
+.chosen_if(|params| {
+    is_chosen(params, kit::choice!("story" = "straggler")) && This::protocol(params).backup_after.is_some()
+})
 .fallback_pin(coordinator);
 
 /// The map that the straggler W3 gets.

@@ -1,8 +1,6 @@
 //! A worker that was counted as failed finishes after all, and the rename leaves one whole file.
 
-use super::{
-    Card, SECOND_REDUCE, Script, TWICE_STORY, coordinator, is_chosen, rename, run_message, second_file, start,
-};
+use super::{Card, SECOND_REDUCE, Script, coordinator, is_chosen, rename, run_message, second_file, start};
 use crate::MapReduceLesson as This;
 use crate::job::{Step, W3, final_lines, has_ended, job, worker};
 use crate::protocol::{COORDINATOR, MapReduce, Message, Note, STORE, Task};
@@ -17,7 +15,7 @@ pub const SCRIPT: Script = Script::new(
     CARDS,
     questions,
 )
-.chosen_if(|params| is_chosen(params, TWICE_STORY))
+.chosen_if(|params| is_chosen(params, kit::choice!("story" = "twice")))
 .fallback_pin(coordinator);
 
 const CARDS: &[Card] = &[

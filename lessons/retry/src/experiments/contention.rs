@@ -6,50 +6,30 @@ use engine::i18n::Text;
 use engine::sim::{Latency, LinkSettings, Micros, World, WorldConfig};
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Series, Summary};
-use kit::session::{Param, ParamKind, Params};
+use kit::session::{Param, Params};
 
 static PARAMS: [Param; 5] = [
-    Param {
-        key: "clients",
-        label: Text::new("Clients", "客户端数"),
-        help: Text::new(
-            "One number of clients. With 0, several numbers from 10 to 200.",
-            "只测一种客户端数。取 0 时，依次测量 10 到 200 之间的几种。",
-        ),
-        kind: ParamKind::Range(0, 1_000, ""),
-        default: 0,
-    },
-    Param {
-        key: "base_ms",
-        label: Text::new("Base of the backoff", "退避基数"),
-        help: Text::new("The first wait is twice that.", "首次等待为其两倍。"),
-        kind: ParamKind::Range(1, 1_000, "ms"),
-        default: 5,
-    },
-    Param {
-        key: "cap_ms",
-        label: Text::new("Longest wait", "最长等待"),
-        help: Text::new("No wait is longer.", "等待不超过此值。"),
-        kind: ParamKind::Range(1, 60_000, "ms"),
-        default: 2_000,
-    },
-    Param {
-        key: "delay_ms",
-        label: Text::new("Network delay, mean", "网络平均延迟"),
-        help: Text::new(
-            "For each message. A read takes two messages, and so does a write.",
-            "每条消息的延迟：读和写各需两条消息。",
-        ),
-        kind: ParamKind::Range(1, 1_000, "ms"),
-        default: 10,
-    },
-    Param {
-        key: "delay_sd_ms",
-        label: Text::new("Network delay, standard deviation", "网络延迟标准差"),
-        help: Text::new("The delay is normally distributed.", "延迟服从正态分布。"),
-        kind: ParamKind::Range(0, 1_000, "ms"),
-        default: 2,
-    },
+    kit::param!("clients", 0..=1_000, default: 0,
+    label: ("Clients", "客户端数"),
+    help: (
+        "One number of clients. With 0, several numbers from 10 to 200.",
+        "只测一种客户端数。取 0 时，依次测量 10 到 200 之间的几种。",
+    )),
+    kit::param!("base_ms", 1..=1_000 "ms", default: 5,
+        label: ("Base of the backoff", "退避基数"),
+        help: ("The first wait is twice that.", "首次等待为其两倍。")),
+    kit::param!("cap_ms", 1..=60_000 "ms", default: 2_000,
+        label: ("Longest wait", "最长等待"),
+        help: ("No wait is longer.", "等待不超过此值。")),
+    kit::param!("delay_ms", 1..=1_000 "ms", default: 10,
+    label: ("Network delay, mean", "网络平均延迟"),
+    help: (
+        "For each message. A read takes two messages, and so does a write.",
+        "每条消息的延迟：读和写各需两条消息。",
+    )),
+    kit::param!("delay_sd_ms", 0..=1_000 "ms", default: 2,
+        label: ("Network delay, standard deviation", "网络延迟标准差"),
+        help: ("The delay is normally distributed.", "延迟服从正态分布。")),
 ];
 
 /// How clients wait after a conflict, in the order of the series: (label, tint, growth, jitter).

@@ -10,23 +10,15 @@ use engine::i18n::Text;
 use engine::sim::{Input, Latency, LinkChange, LinkSettings, LinkTo, Micros, Payload, World, WorldConfig};
 use kit::scene::Tint;
 use kit::session::experiment::{Axis, Experiment, Summary, Theory};
-use kit::session::{Param, ParamKind, Params};
+use kit::session::{Param, Params};
 
-static LOSS: [Param; 1] = [Param {
-    key: "loss_percent",
-    label: Text::new("Probability p that an attempt fails", "每次尝试失败的概率 p"),
-    help: Text::new("The share of requests that are lost on their way.", "请求在途中丢失的比例。"),
-    kind: ParamKind::Range(0, 99, "%"),
-    default: 30,
-}];
+static LOSS: [Param; 1] = [kit::param!("loss_percent", 0..=99 "%", default: 30,
+    label: ("Probability p that an attempt fails", "每次尝试失败的概率 p"),
+    help: ("The share of requests that are lost on their way.", "请求在途中丢失的比例。"))];
 
-static ATTEMPTS_MAX: [Param; 1] = [Param {
-    key: "attempts",
-    label: Text::new("Attempts n", "尝试次数 n"),
-    help: Text::new("Including the first one.", "包括第一次。"),
-    kind: ParamKind::Range(1, 10, ""),
-    default: 3,
-}];
+static ATTEMPTS_MAX: [Param; 1] = [kit::param!("attempts", 1..=10, default: 3,
+    label: ("Attempts n", "尝试次数 n"),
+    help: ("Including the first one.", "包括第一次。"))];
 
 fn loss(params: &Params) -> f64 {
     params.get(&LOSS, "loss_percent") as f64 / 100.0

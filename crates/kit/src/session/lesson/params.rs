@@ -15,6 +15,9 @@ pub const EDITION: &str = "edition";
 /// The edition that links of version 1 select, by lacking the parameter.
 const FIRST_EDITION: i64 = 1;
 
+/// The settings under which a parameter, a choice or a rule means something. `None` stands for all.
+pub type Condition = Option<fn(&Params) -> bool>;
+
 /// One value that a parameter can take.
 #[derive(Debug)]
 pub struct Choice {
@@ -24,6 +27,8 @@ pub struct Choice {
     pub name: &'static str,
     /// Its name on the page.
     pub label: Text,
+    /// When it is offered.
+    pub when: Condition,
 }
 
 /// The values that a parameter accepts.
@@ -69,6 +74,8 @@ pub struct Param {
     pub kind: ParamKind,
     /// Its value unless chosen otherwise.
     pub default: i64,
+    /// When it is offered.
+    pub when: Condition,
 }
 
 impl ParamKind {
@@ -259,6 +266,16 @@ impl Params {
         Self::from_values(specs.iter().zip(&self.values).map(value).collect())
     }
 
+    /// Whether the conditions in the rows of this parameter and of this value hold.
+    pub fn offers(&self, specs: &[Param], key: &str, value: i64) -> bool {
+        let Some(spec) = specs.iter().find(|spec| spec.key == key) else { return true };
+        let of_value = match spec.kind {
+            ParamKind::Rule(rules) => Built::of(rules, value).and_then(|built| built.rule.when),
+            _ => spec.kind.choices().iter().find(|choice| choice.value == value).and_then(|choice| choice.when),
+        };
+        spec.when.is_none_or(|holds| holds(self)) && of_value.is_none_or(|holds| holds(self))
+    }
+
     /// Whether a flag is on.
     pub fn is_on(&self, specs: &[Param], key: &str) -> bool {
         self.get(specs, key) == 1
@@ -330,9 +347,9 @@ mod tests {
 
     #[test]
     fn a_value_reads_back_from_its_word() {
-        static CHOICES: [Choice; 1] = [Choice { value: 7, name: "seven", label: NOTHING }];
+        static CHOICES: [Choice; 1] = [Choice { value: 7, name: "seven", label: NOTHING, when: None }];
         let check = |kind, value, word: &str| {
-            let param = Param { key: "key", label: NOTHING, help: NOTHING, kind, default: value };
+            let param = Param { key: "key", label: NOTHING, help: NOTHING, kind, default: value, when: None };
             assert_eq!((param.word(value), param.parse(word)), (word.to_owned(), Some(value)));
             assert_eq!(param.parse("what"), None);
         };
@@ -376,6 +393,7 @@ mod tests {
     #[test]
     fn a_span_is_two_numbers_in_order_and_in_bounds() {
         let param = Param {
+            when: None,
             key: "key",
             label: NOTHING,
             help: NOTHING,

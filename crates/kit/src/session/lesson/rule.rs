@@ -3,7 +3,7 @@
 //! Omitting a needed line, or choosing any other, turns on one variant of the protocol's own code. The failure search
 //! can so judge every selection without a second implementation. A run stores the selection in its parameter `rule`.
 
-use super::params::{Param, ParamError, ParamKind, Params};
+use super::params::{Condition, Param, ParamError, ParamKind, Params};
 
 /// The parameter whose value is a rule that a learner built, by the convention of [`Param`].
 pub const RULE: &str = "rule";
@@ -31,6 +31,8 @@ pub struct Rule {
     pub id: &'static str,
     /// Settings that expose each mistake quickly, applied on top of the task's own.
     pub tried_in: &'static [(&'static str, &'static str)],
+    /// When it is offered.
+    pub when: Condition,
     /// The lines to choose from, at most 16.
     pub lines: &'static [Line],
 }
@@ -211,10 +213,11 @@ mod tests {
     }
 
     static RULES: [Rule; 2] = [
-        Rule { id: "first", tried_in: &[], lines: &[line("a", Part::Needed, 1)] },
+        Rule { id: "first", tried_in: &[], when: None, lines: &[line("a", Part::Needed, 1)] },
         Rule {
             id: "second",
             tried_in: &[],
+            when: None,
             lines: &[line("a", Part::Wrong, 2), line("b", Part::Needed, 3), line("c", Part::Idle, 5)],
         },
     ];

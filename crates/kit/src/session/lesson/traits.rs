@@ -113,10 +113,10 @@ pub trait Lesson: 'static {
         let _ = params;
         Self::ROLES
     }
-    /// Whether a value of a parameter means something in a run with these; the page offers no other.
+    /// Whether a value of a parameter means something in a run with these; the page offers no other. A row says
+    /// so with `when`: see [`crate::param!`]. Only a condition that compares values needs more.
     fn offers(params: &Params, key: &str, value: i64) -> bool {
-        let _ = (params, key, value);
-        true
+        params.offers(Self::PARAMS, key, value)
     }
 }
 
