@@ -63,7 +63,7 @@ tables! {
     press_to_start: "Nothing is moving. Press “{0}” to see the effect.", "现在没有消息在传递。按“{0}”，看看有什么影响。";
     nothing_yet: "Nothing has happened yet", "还没有发生任何事";
     comparison_limit: "Beyond 50,000 events, the two outcomes no longer follow the clock.", "事件超过 50,000 个后，两侧的结果不再随时钟更新。";
-    to_outcome: "Skip to the final outcome", "跳到最终结果";
+    to_outcome: "See the end", "看最终结果";
     outcome_stays: "Unless you act again, this outcome does not change in the next {0}.", "除非你再做点什么，否则这个结果在接下来的 {0} 内不会改变。";
     outcome_varies: "There is no final outcome in the next {0}: at least one side keeps changing.", "接下来的 {0} 内没有最终结果：至少有一侧还在不断变化。";
     side_so_far: "{0}, so far", "{0}（到目前为止）";

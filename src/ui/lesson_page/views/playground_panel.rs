@@ -117,7 +117,7 @@ fn outcomes(view: &View, playground: &PlaygroundView) -> Html {
                 <span>{ side_label(playground, shown, strings) }
                     if is_open {
                         <button type="button" class="outcome__end" data-role="to-outcomes" title={strings.to_outcome} aria-label={strings.to_outcome}
-                            onclick={view.send(Command::GoToOutcome)}>{ icon(Sign::Next) }</button>
+                            onclick={view.send(Command::GoToOutcome)}>{ icon(Sign::Next) }<u>{ strings.to_outcome }</u></button>
                     }
                 </span>
                 { text(shown) }

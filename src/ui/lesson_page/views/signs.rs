@@ -10,12 +10,15 @@ use yew::prelude::*;
 /// A sign's name in `static/page.css`, its meaning, and whether a stage has it.
 struct StageSign(&'static str, Text, fn(&Staging) -> bool);
 
-static SIGNS: [StageSign; 6] = [
+static SIGNS: [StageSign; 7] = [
     StageSign("disk", Text::new("survives a crash", "崩溃后仍保留"), |staging| {
         staging.plates.iter().any(|plate| plate.facts.iter().any(|fact| fact.durable))
     }),
     StageSign("ring", Text::new("timer", "定时器"), |staging| {
         staging.scene.nodes.iter().any(|node| node.arc.is_some())
+    }),
+    StageSign("changed", Text::new("just changed", "刚刚改变"), |staging| {
+        staging.plates.iter().any(|plate| !plate.facts.is_empty())
     }),
     StageSign("asks", Text::new("message that asks", "请求消息"), has_message),
     StageSign("answers", Text::new("message that answers", "答复消息"), has_message),
