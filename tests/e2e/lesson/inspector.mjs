@@ -236,7 +236,7 @@ export default {
       await lesson.page.waitForFunction(() => document.querySelectorAll('.code__fn--lit[open]').length === 1);
       const name = await lit.getAttribute('data-fn');
       seen.add(name);
-      assert.ok((await lesson.page.locator('.code__told').innerText()).includes(name));
+      assert.ok((await lesson.page.locator('.code__told').first().innerText()).includes(name));
     }
     assert.ok(seen.has('on_election_timeout') && seen.has('on_request_vote'), [...seen].join());
     const paper = lit.getByRole('link', { name: 'figure 2', exact: true });

@@ -130,7 +130,7 @@ export default {
       for (const part of ['.story__step h2', '.story__step .prose']) assert.ok(await lesson.inView(part), `${card}: ${part} is in view`);
     }
     await page.evaluate(() => localStorage.setItem('netsplit.open', 'start'));
-    await page.setViewportSize({ width: PHONE.width, height: 640 });
+    await page.setViewportSize({ width: PHONE.width, height: 560 });
     await lesson.follow('#/lesson/tracing');
     const card = page.locator('.story__card');
     await lesson.unasked();

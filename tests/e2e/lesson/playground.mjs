@@ -222,7 +222,7 @@ export default {
     await lesson.revisit('#/lesson/raft?play=1');
     await page.locator(NEXT).waitFor();
     await watch(lesson, NEXT);
-    await page.locator(SHOWN_SIDE, { hasText: /so far\s*S4 takes over/ }).waitFor();
+    await page.locator(SHOWN_SIDE, { hasText: /so far\s*See the end\s*S4 takes over/ }).waitFor();
     assert.match(await page.innerText(OTHER_SIDE), /so far\s+Watch\s+nobody takes over/i);
     assert.equal(await page.locator('.outcome[data-good]').count(), 0);
   },
