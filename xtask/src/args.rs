@@ -20,7 +20,7 @@ Tasks:
   test                        run every kind of check briefly, and say what was left out
         [--core]              only the engine, the kit, five lessons, and wasm-bindgen-test: the quickest
         [--all]               every stage and every test of a feature; lints and download budgets fail it too.
-                              Raft and five lessons, first those that were changed last, are tested in full
+                              Raft and three lessons, first those that were changed last, are tested in full
         [--lesson ID]         one lesson's native tests in full, and those of the top crate, which use it
         [--fast]              only the stages that need no browser
         [--only STAGE]        one stage in full, such as `--only 'end to end'`; with --brief, briefly

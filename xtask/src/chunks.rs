@@ -207,7 +207,7 @@ fn prepare_merge(work: &Path, chunk: &str, pieces: &[String]) -> Result<Vec<Stri
 /// Makes wasm files small, as many at once as there are cores.
 fn shrink(tree: &Tree, work: &Path, files: &[(String, &'static [&'static str])]) -> Result<(), String> {
     run::announce("Smaller wasm", "wasm-opt shrinks the page and its chunks, several at once (a minute)");
-    run::with_progress("files shrunk", files, |(name, opt_flags)| {
+    run::with_progress("files shrunk", files, tree.cores(), |(name, opt_flags)| {
         optimise(tree, &work.join(format!("{name}.wasm")), opt_flags)
     })
 }

@@ -75,15 +75,16 @@ pub fn quietly(command: &mut Command) -> Result<(), String> {
     }
 }
 
-/// Like [`on_all_cores`], and says how many of the `things` are done, at most ten times.
+/// Like [`in_parallel`], and says how many of the `things` are done, at most ten times.
 pub fn with_progress<T: Sync>(
     things: &str,
     items: &[T],
+    threads: usize,
     work: impl Fn(&T) -> Result<(), String> + Sync,
 ) -> Result<(), String> {
     let (done, all) = (AtomicUsize::new(0), items.len());
     let _heartbeat = Heartbeat::start(things);
-    on_all_cores(items, |item| {
+    in_parallel(items, threads, |item| {
         work(item)?;
         let done = done.fetch_add(1, Ordering::Relaxed) + 1;
         if done * 10 / all > (done - 1) * 10 / all {
@@ -190,8 +191,12 @@ pub fn ask(command: &mut Command) -> Option<String> {
     output.status.success().then_some(text)
 }
 
-/// Does the work for each item, in order, as many at once as there are cores. The error is one of those that occurred.
-pub fn on_all_cores<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<(), String> + Sync) -> Result<(), String> {
+/// Does the work for each item, in order, on so many threads. The error is one of those that occurred.
+fn in_parallel<T: Sync>(
+    items: &[T],
+    threads: usize,
+    work: impl Fn(&T) -> Result<(), String> + Sync,
+) -> Result<(), String> {
     let next = AtomicUsize::new(0);
     let worker = || {
         while let Some(item) = items.get(next.fetch_add(1, Ordering::Relaxed)) {
@@ -199,9 +204,8 @@ pub fn on_all_cores<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<(), String
         }
         Ok(())
     };
-    let cores = thread::available_parallelism().map_or(2, usize::from);
     thread::scope(|scope| {
-        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(worker)).collect();
+        let threads: Vec<_> = (0..threads).map(|_| scope.spawn(worker)).collect();
         let mut ended = threads.into_iter().map(|thread| thread.join());
         ended.try_for_each(|end| end.unwrap_or_else(|panic| resume_unwind(panic)))
     })

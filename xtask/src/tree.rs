@@ -3,20 +3,28 @@
 use std::env::{self, consts};
 use std::ffi::OsString;
 use std::fs::{self, File};
+use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::thread;
 
 use etcetera::BaseStrategy;
 
 use crate::setup::catalog::{self, Tool};
 
+/// The variable that limits how many cores cargo uses. These tasks keep to it too.
+const JOBS: &str = "CARGO_BUILD_JOBS";
+
 /// The top folder of this checkout.
+#[derive(Clone)]
 pub struct Tree {
     top: PathBuf,
     /// Where cargo puts what it has compiled.
     target: PathBuf,
     /// Where tools are installed. It is outside the checkout, so that a new clone and `cargo clean` keep them.
     tools: PathBuf,
+    /// How many cores its commands may use, if not all.
+    cores_max: Option<NonZeroUsize>,
 }
 
 impl Tree {
@@ -27,13 +35,32 @@ impl Tree {
         let top = Path::new(&package).parent();
         let top = top.ok_or("the package `xtask` must lie in the checkout's top folder")?;
         let target = top.join(env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "target".into()));
-        Ok(Self { top: top.into(), target, tools: tools()? })
+        let cores_max = env::var(JOBS).ok().and_then(|jobs| jobs.parse().ok());
+        Ok(Self { top: top.into(), target, tools: tools()?, cores_max })
+    }
+
+    /// How many cores its commands may use.
+    pub fn cores(&self) -> usize {
+        self.cores_max.or_else(|| thread::available_parallelism().ok()).map_or(2, usize::from)
+    }
+
+    /// The same checkout, whose commands leave half of the cores to other work. Compilers that have to share a core
+    /// evict each other's caches, and take a tenth to two thirds more processor time.
+    pub fn on_half_the_cores(&self) -> Self {
+        Self { cores_max: NonZeroUsize::new(self.cores().div_ceil(2)), ..self.clone() }
+    }
+
+    /// Limits a command to the cores that it may use.
+    pub fn limit_cores(&self, command: &mut Command) {
+        for variable in [JOBS, "BINARYEN_CORES"] {
+            command.envs(self.cores_max.map(|cores| (variable, cores.to_string())));
+        }
     }
 
     /// A checkout that a test makes up in this folder.
     #[cfg(test)]
     pub fn at(top: &Path) -> Self {
-        Self { top: top.into(), target: top.join("elsewhere"), tools: top.join("tools") }
+        Self { top: top.into(), target: top.join("elsewhere"), tools: top.join("tools"), cores_max: None }
     }
 
     /// A path given relative to the top folder.
@@ -76,6 +103,7 @@ impl Tree {
         let mut command = Command::new(on_system(program, consts::OS));
         command.current_dir(&self.top).env("PATH", self.search_path());
         command.env("CARGO_TARGET_DIR", &self.target);
+        self.limit_cores(&mut command);
         if program == "trunk" {
             set_no_color(&mut command, env::var_os("NO_COLOR"));
         }
@@ -191,6 +219,16 @@ mod tests {
         for name in ["CARGO", "CARGO_PKG_NAME", "CARGO_MANIFEST_DIR"] {
             assert!(is_of_outer_cargo(name), "{name}");
         }
+    }
+
+    #[test]
+    fn two_halves_use_all_cores_and_tell_cargo_so() {
+        for (cores, half) in [(1, "1"), (2, "1"), (7, "4"), (16, "8")] {
+            let tree = Tree { cores_max: NonZeroUsize::new(cores), ..Tree::at(Path::new("/top")) };
+            let cargo = tree.on_half_the_cores().command("cargo");
+            assert!(cargo.get_envs().any(|it| it == (JOBS.as_ref(), Some(half.as_ref()))), "{cores} cores");
+        }
+        assert!(Tree::at(Path::new("/top")).command("cargo").get_envs().all(|(name, _)| name != JOBS));
     }
 
     #[test]

@@ -55,7 +55,7 @@ async function checkHall(visits, { id }) {
 }
 
 export default forEachLesson(['thorough'], (lesson) => ({
-  'every card can be read in both languages on every screen': (visits) => walkStories(visits, lesson, { isThorough: true }),
+  'every card can be read in both languages on every screen': tagged(['repetition'], (visits) => walkStories(visits, lesson, { isThorough: true })),
 
   'Continue alone leads through it, in English': tagged(['firefox-only'], (visits) => eachStory(visits, lesson.id, 'en')),
 
@@ -75,19 +75,19 @@ export default forEachLesson(['thorough'], (lesson) => ({
     await friend.until({ digest });
   },
 
-  'its tabs, in Chinese and dark': (visits) => checkTabs(visits, lesson, { lang: 'zh', theme: 'dark' }),
+  'its tabs, in Chinese and dark': tagged(['repetition'], (visits) => checkTabs(visits, lesson, { lang: 'zh', theme: 'dark' })),
 
   'the last row of a hall can read its stage': (visits) => checkHall(visits, lesson),
 
-  async 'each of its stored runs opens'(visits) {
+  'each of its stored runs opens': tagged(['repetition'], async (visits) => {
     await playStored(await visits.visit({ ...AT_START, ...PHONE, path: '' }), lesson.id, visits.address, { isThorough: true });
-  },
+  }),
 
   ...(lesson.rules.length > 0 && {
-    async 'the right lines of its rules hold, on a phone and in Chinese'(visits) {
+    'the right lines of its rules hold, on a phone and in Chinese': tagged(['repetition'], async (visits) => {
       const visit = await visits.visit({ ...AT_START, ...PHONE, lang: 'zh', path: `#/lesson/${lesson.id}` });
       await buildRules(visit, lesson.rules);
       assert.deepEqual(await findings(visit.page), []);
-    },
+    }),
   }),
 }));

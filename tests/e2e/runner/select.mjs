@@ -3,7 +3,7 @@
 import { readFile, readdir } from 'node:fs/promises';
 import { posix, sep } from 'node:path';
 import { TAGS } from './tags.mjs';
-import { OTHER_BROWSERS, isInFull } from './turns.mjs';
+import { OTHER_BROWSERS, OTHER_SCREENS, isInFull } from './turns.mjs';
 
 /** The lessons that always get the thorough set. `cargo xtask sweep` gives it to all. */
 const THOROUGH = ['raft'];
@@ -58,7 +58,7 @@ export async function allTests() {
   return (await Array.fromAsync(topicsIn(Object.fromEntries(sources)), ofTopic)).flat();
 }
 
-/** Whether a test runs when the lessons and browsers of `inFull` have their turn. A test of a feature always does. */
+/** Whether a test runs when the lessons and parts of `inFull` have their turn. A test of a feature always does. */
 function hasTurn({ tags }, inFull) {
   if (tags.includes('firefox') && !tags.includes('digests') && !isInFull(OTHER_BROWSERS, inFull)) return false;
   const lesson = tags.find((tag) => tag.startsWith('lesson:'))?.slice('lesson:'.length);
@@ -79,9 +79,12 @@ export function select(all, { tags = [], lessons = [], words = [], isThorough = 
   const isOf = (test, id) => test.tags.includes(`lesson:${id}`);
   const isNamed = (test, word) => test.name.includes(word);
   const isInDepth = (test) => isThorough || thorough.some((id) => isOf(test, id));
+  const repeats = isThorough || isInFull(OTHER_SCREENS, inFull);
   const tests = all
     .filter((test) => hasTurn(test, inFull))
-    .filter((test) => !test.tags.includes(isInDepth(test) ? 'sample' : 'thorough'))
+    .filter((test) => isInDepth(test) || !test.tags.includes('thorough'))
+    .filter((test) => repeats || !test.tags.includes('repetition'))
+    .filter((test) => !(repeats && isInDepth(test) && test.tags.includes('sample')))
     .filter((test) => tags.every((tag) => test.tags.includes(tag)))
     .filter((test) => lessons.length === 0 || lessons.some((id) => isOf(test, id)))
     .filter((test) => words.length === 0 || words.some((word) => isNamed(test, word)));

@@ -16,7 +16,7 @@ const ALL = testsOf('t', {
   'a sample': test('lesson:a', 'sample'),
   'b story': test('lesson:b'),
   'b sample': test('lesson:b', 'sample'),
-  'b deep': test('lesson:b', 'thorough'),
+  'b deep': test('lesson:b', 'thorough', 'repetition'),
 });
 
 const chosen = (wish) => select(ALL, wish, ['a']).map(({ name }) => name);
@@ -31,7 +31,9 @@ export default {
     assert.deepEqual(chosen({ words: ['plain', 'b st'] }), ['t: b story', 't: plain']);
   },
 
-  'out of its turn a lesson gets one visit and Firefox only its digests, and every test of a feature still runs'() {
+  'out of its turn a lesson gets one visit, Firefox only its digests and a repetition its sample, and every test of a feature still runs'() {
+    const ofB = (inFull) => select(ALL, { lessons: ['b'], inFull }, ['b']).map(({ name }) => name);
+    assert.deepEqual([ofB('b'), ofB('b,screens')], [['t: b story', 't: b sample'], ['t: b story', 't: b deep']]);
     const all = testsOf('t', {
       feature: test('firefox'),
       digest: test('firefox-only', 'digests'),

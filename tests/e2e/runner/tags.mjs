@@ -8,7 +8,8 @@ export const TAGS = {
   digests: 'compares digests, and so runs in Firefox every time',
   visit: 'runs only for a lesson that is not tested in full, in the place of all its other tests',
   thorough: 'runs for the lessons of THOROUGH, and for any lesson with --thorough',
-  sample: 'is left out for a lesson that gets the thorough tests, since one of them checks all of it',
+  repetition: "repeats another test on a further screen, language or theme, or for more cases; runs in the other screens' turn",
+  sample: 'is left out for a lesson that gets the thorough tests and their repetitions, since one of them checks all of it',
   slow: 'starts early, so that no core waits for it at the end',
 };
 

@@ -3,7 +3,10 @@
 /** The name that stands for the repetitions in Firefox and WebKit. */
 export const OTHER_BROWSERS = 'browsers';
 
-/** Whether a lesson, or `OTHER_BROWSERS`, is tested in full. Without the variable, everything is. */
+/** The name that stands for the repetitions on a further screen, language or theme. */
+export const OTHER_SCREENS = 'screens';
+
+/** Whether a lesson, `OTHER_BROWSERS` or `OTHER_SCREENS` is tested in full. Without the variable, everything is. */
 export function isInFull(name, names = process.env.NETSPLIT_IN_FULL) {
   const listed = names?.split(',').map((it) => it.trim()) ?? ['all'];
   return name === 'raft' || listed.includes(name) || listed.includes('all');

@@ -92,7 +92,7 @@ async function begun(visits, options) {
 
 export default {
   'every control of a first visit, laptop': tagged(['slow'], everyControl(LAPTOP)),
-  'every control of a first visit, phone': tagged(['slow'], everyControl(PHONE)),
+  'every control of a first visit, phone': tagged(['slow', 'repetition'], everyControl(PHONE)),
 
   async 'a page that arrives just after it was left does not bring the user back'(visits) {
     const arrivals = { '#/story': '[data-role=new-story]', '#/design?level=1': '.designer' };

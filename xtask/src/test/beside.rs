@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 use std::sync::mpsc::{Receiver, channel};
+use std::sync::{Arc, OnceLock};
 use std::time::Instant;
 use std::{env, thread};
 
@@ -11,32 +12,42 @@ use super::report::{ONLY_WARNINGS, StageResult, WARNED};
 use super::{Scope, counts, turns};
 use crate::args::Depth;
 use crate::run::{self, Heartbeat};
+use crate::tree::Tree;
+
+/// It is set when a lane has run its last stage.
+pub type End = Arc<OnceLock<()>>;
 
 /// A lane of stages. Their output is held back, so that it does not mix with other output.
 pub struct Background {
     results: Receiver<(String, StageResult)>,
     thread: thread::JoinHandle<()>,
+    pub end: End,
 }
 
 impl Background {
-    /// Starts the first of these stages.
-    pub fn start(stages: Vec<&'static str>, scope: &Scope) -> Result<Self, String> {
+    /// Starts the first of these stages, once the lane of `scope.busy_lane` has ended.
+    pub fn start(tree: &Tree, stages: Vec<&'static str>, scope: &Scope) -> Result<Self, String> {
         let program = env::current_exe().map_err(|error| format!("cannot find xtask: {error}"))?;
         if !stages.is_empty() {
             run::say(&format!("In the background: {}.", stages.join(", then ")));
         }
         let (sender, results) = channel();
-        let scope = scope.clone();
+        let (tree, scope, end) = (tree.clone(), scope.clone(), End::default());
+        let own_end = end.clone();
         let thread = thread::spawn(move || {
+            if let Some(earlier) = &scope.busy_lane {
+                earlier.wait();
+            }
             for stage in stages {
-                let result = captured(&program, stage, &scope);
+                let result = captured(&tree, &program, stage, &scope);
                 let is_last = result.1.problem.is_some() && scope.depth != Depth::Strict;
                 if sender.send(result).is_err() || is_last {
-                    return;
+                    break;
                 }
             }
+            own_end.get_or_init(|| ());
         });
-        Ok(Self { results, thread })
+        Ok(Self { results, thread, end })
     }
 
     /// Waits until the next stage has ended, and shows its output.
@@ -63,9 +74,10 @@ impl Background {
     }
 }
 
-fn captured(program: &Path, stage: &str, scope: &Scope) -> (String, StageResult) {
+fn captured(tree: &Tree, program: &Path, stage: &str, scope: &Scope) -> (String, StageResult) {
     let started = Instant::now();
     let mut command = Command::new(program);
+    tree.limit_cores(&mut command);
     command.env(turns::VARIABLE, scope.turn.value());
     command.args(["test", "--only", stage]).args(match scope.depth {
         Depth::Brief => Some("--brief"),

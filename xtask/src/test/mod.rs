@@ -18,14 +18,14 @@ use crate::args::{Depth, Stages};
 use crate::setup::{self, Need};
 use crate::tree::Tree;
 use crate::{bundle, run};
-use beside::Background;
+use beside::{Background, End};
 pub use browser::{bench, run_wasm, sweep as sweep_pages, sweep_screen_reader};
 pub use native::sweep;
 use processor::Meter;
 use report::{Report, StageResult};
 use turns::Turn;
 
-/// A queue of stages. Lanes run in parallel: cargo's lock lets only one compile, while the others run tests.
+/// A queue of stages. The front runs in parallel with the background, where lane 2 follows lane 1. Lane 0 takes seconds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Lane {
     /// Its output is shown as it comes.
@@ -52,6 +52,8 @@ pub struct Scope {
     turn: Turn,
     /// The only lesson whose own native tests run, if there is one.
     lesson: Option<String>,
+    /// The end of the lane that has half of the cores until then, if there is one.
+    busy_lane: Option<End>,
 }
 
 const fn always(needs: &'static [Need]) -> (&'static [Need], Option<&'static [Need]>) {
@@ -143,10 +145,15 @@ fn needs_of(stages: &[Stage], depth: Depth) -> Vec<Need> {
 /// The error is empty because everything has already been reported.
 pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     let planned = select_stages(wanted, depth)?;
-    let scope = match wanted {
-        Stages::Lesson(id) => Scope { depth, turn: Turn::of_lesson(tree, id)?, lesson: Some(id.clone()) },
-        _ => Scope { depth, turn: Turn::find(tree, depth)?, lesson: None },
+    let mut scope = match wanted {
+        Stages::Lesson(id) => {
+            Scope { depth, turn: Turn::of_lesson(tree, id)?, lesson: Some(id.clone()), busy_lane: None }
+        }
+        _ => Scope { depth, turn: Turn::find(tree, depth)?, lesson: None, busy_lane: None },
     };
+    // Only a run that builds the site has about as much to compile in the background as in front.
+    let shares_cores = planned.len() > 1 && planned.iter().any(|stage| stage.name == "build");
+    let share = &if shares_cores { tree.on_half_the_cores() } else { tree.clone() };
     let (mut report, mut missing_tools, mut compiler) = (Report::new(depth), Vec::new(), None);
     // A single stage has no building to compare with, and a lane's stages are measured by the run that started them.
     let (begun, meter) = (Instant::now(), (planned.len() > 1).then(Meter::start));
@@ -157,8 +164,8 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
         let needs = needs_of(&planned, depth);
         if depth == Depth::Strict && planned.len() > 1 {
             let first = Vec::from_iter(needs.iter().copied().filter(|need| BEFORE_COMPILING.contains(need)));
-            let begin = |()| compiler = Some(native::compile_ahead(tree));
-            return setup::ready(tree, &first).map(begin).and_then(|()| setup::ready(tree, &needs)).into();
+            let begin = |()| compiler = Some(native::compile_ahead(share));
+            return setup::ready(tree, &first).map(begin).and_then(|()| setup::ready(share, &needs)).into();
         }
         if planned.len() == 1 {
             return setup::ready(tree, &needs).into();
@@ -168,19 +175,22 @@ pub fn test(tree: &Tree, wanted: &Stages, depth: Depth) -> Result<(), String> {
     });
     let stages = runnable(&planned, depth, &missing_tools, &mut report);
     let is_set_up = !report.has_failed();
-    let start = |lane, should_run: bool| {
+    let start = |lane, should_run: bool, scope: &Scope| {
         let in_lane = stages.iter().filter(|stage| stage.lane == Lane::Background(lane));
         let names = in_lane.filter(|_| stages.len() > 1 && is_set_up && should_run);
-        Background::start(names.map(|stage| stage.name).collect(), &scope)
+        Background::start(share, names.map(|stage| stage.name).collect(), scope)
     };
-    let mut lanes = vec![start(0, true)?, start(1, true)?];
+    let mut lanes = vec![start(0, true, &scope)?, start(1, true, &scope)?];
     for stage in &stages {
         // Lane 2 starts only after the lints have compiled the native tests, because it holds cargo's lock for minutes.
         if lanes.len() == 2 && !["format", "lints"].contains(&stage.name) {
-            lanes.push(start(2, depth == Depth::Strict || !report.has_failed())?);
+            scope.busy_lane = Some(lanes[1].end.clone());
+            lanes.push(start(2, depth == Depth::Strict || !report.has_failed(), &scope)?);
+            scope.busy_lane = Some(lanes[2].end.clone());
         }
         report.stage(stage.name, stage.prerequisites(), || match stage.lane {
             Lane::Background(lane) if stages.len() > 1 => lanes[lane].collect(),
+            _ if stage.name == "lints" => (stage.run)(share, &scope),
             _ => (stage.run)(tree, &scope),
         });
     }

@@ -1,14 +1,17 @@
 //! The stage of the native tests.
 
 use std::cmp::Reverse;
-use std::io;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Mutex;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread::{self, JoinHandle};
+use std::time::Duration;
+use std::{io, iter};
 
 use serde_json::Value;
 
+use super::beside::End;
 use super::named::{TO_REPEAT, failed_in_cargo};
 use super::report::StageResult;
 use super::tally::Tally;
@@ -42,12 +45,13 @@ struct Binary {
 }
 
 impl Binary {
-    /// The lesson or part in whose turn it is tested in full. The other binaries always are.
-    fn turn_name(&self, tree: &Tree) -> Option<&str> {
+    /// The lesson or part in whose turn it is tested in full.
+    fn turn_name(&self, tree: &Tree) -> &str {
+        let lesson = self.folder.strip_prefix(tree.path("lessons")).ok().and_then(Path::to_str);
         match (self.package.as_str(), self.target.as_str()) {
-            ("netsplit", "it") => Some(turns::INTEGRATION),
-            ("netsplit-workshop", _) => Some(turns::WORKSHOP),
-            _ => self.folder.strip_prefix(tree.path("lessons")).ok()?.to_str(),
+            ("netsplit", "it") => turns::INTEGRATION,
+            ("netsplit-workshop", _) => turns::WORKSHOP,
+            _ => lesson.unwrap_or(turns::CRATES),
         }
     }
 
@@ -58,7 +62,7 @@ impl Binary {
 
     /// The variable that is set for it, if any.
     fn seeds_variable(&self, tree: &Tree, scope: &Scope) -> Option<&'static str> {
-        let is_in_full = self.turn_name(tree).is_none_or(|name| scope.turn.has(name));
+        let is_in_full = scope.turn.has(self.turn_name(tree));
         (scope.depth != Depth::Brief).then_some(if is_in_full { ALL_SEEDS } else { SAFETY_SEEDS })
     }
 
@@ -119,7 +123,7 @@ pub fn core_tests(tree: &Tree, scope: &Scope) -> StageResult {
     run_all(tree, CORE, scope).unwrap_or_else(|problem| Err(problem).into())
 }
 
-/// Runs several binaries at once, since each ends with its slowest test alone on one core.
+/// Runs one binary at a time on each half of the cores, except on the half that a lane in the background is using.
 fn run_all(tree: &Tree, packages: Packages, scope: &Scope) -> Result<StageResult, String> {
     const NO_PANIC: &str = "counting does not panic";
     let mut binaries = compile(tree, packages)?;
@@ -131,24 +135,41 @@ fn run_all(tree: &Tree, packages: Packages, scope: &Scope) -> Result<StageResult
     // Doctests get their own thread, since they compile on one core and may wait for cargo's lock.
     let doctests = thread::spawn(move || captured(doctests.arg("--doc")));
     let heartbeat = Heartbeat::start("running the tests");
-    run::on_all_cores(&binaries, |binary| {
+    let threads = tree.on_half_the_cores().cores().to_string();
+    let run = |binary: &Binary| {
         let variable = binary.seeds_variable(tree, scope);
         let runner = || runner(tree, binary, variable);
         let reports_times = run::ask(runner().args(REPORT_TIME_FLAGS).arg("--list")).is_some();
-        let (mut output, ran) = captured(runner().args(REPORT_TIME_FLAGS.iter().filter(|_| reports_times)));
+        let flags = REPORT_TIME_FLAGS.iter().filter(|_| reports_times);
+        let (mut output, ran) = captured(runner().args(["--test-threads", &threads]).args(flags));
         output += &binary.repeat_lines(&output, variable);
         let (tally, allowed_skips) = &mut *results.lock().expect(NO_PANIC);
         run::tell(&format!("    $ {} in {}", binary.path.display(), binary.folder.display()));
         tally.add(&output, ran.map_err(|error| io_error(&binary.path, &error)));
         *allowed_skips += output.lines().filter(|line| lacks_histories(line)).count() as u64;
-        Ok(())
-    })?;
+    };
+    in_two_lanes(&binaries, scope.busy_lane.as_ref(), run);
     let (output, ran) = doctests.join().expect(NO_PANIC);
     drop(heartbeat);
     let (mut tally, allowed_skips) = results.into_inner().expect(NO_PANIC);
     run::tell("    $ cargo test --doc");
     tally.add(&output, ran.map_err(|error| format!("cargo could not run: {error}")));
     Ok(tally.finish().with_skips_up_to(allowed_skips, scope.depth))
+}
+
+/// Does the work for each item, in order, on one thread. A second thread joins it once `busy_lane` has ended.
+fn in_two_lanes<T: Sync>(items: &[T], busy_lane: Option<&End>, work: impl Fn(&T) + Sync) {
+    let next = AtomicUsize::new(0);
+    let work_off = || iter::from_fn(|| items.get(next.fetch_add(1, Ordering::Relaxed))).for_each(&work);
+    thread::scope(|threads| {
+        threads.spawn(|| {
+            while busy_lane.is_some_and(|end| end.get().is_none()) && next.load(Ordering::Relaxed) < items.len() {
+                thread::sleep(Duration::from_millis(100));
+            }
+            work_off();
+        });
+        work_off();
+    });
 }
 
 /// All that a command prints, and whether it succeeded.
@@ -167,7 +188,7 @@ pub fn sweep(tree: &Tree) -> Result<(), String> {
 }
 
 fn runner(tree: &Tree, binary: &Binary, seeds_variable: Option<&str>) -> Command {
-    // These tests can fill every core, so they yield to the other stages, which often can use only one.
+    // Some tests start threads of their own. They yield to the lane in the background, which thus keeps its cores.
     let is_nice = cfg!(unix) && tree.which("nice").is_some();
     let program = binary.path.to_string_lossy();
     let mut runner = tree.command(if is_nice { "nice" } else { &program });
@@ -246,6 +267,23 @@ mod tests {
     }
 
     #[test]
+    fn a_second_thread_joins_only_when_the_busy_lane_has_ended() {
+        let (end, own) = (End::default(), thread::current().id());
+        // Two items wait for each other, so only two threads can finish them.
+        let (meeting, done) = (std::sync::Barrier::new(2), AtomicUsize::new(0));
+        in_two_lanes(&["alone", "alone", "end", "meet", "meet"], Some(&end), |&item| {
+            match item {
+                "alone" => assert_eq!(thread::current().id(), own),
+                "end" => end.set(()).unwrap(),
+                _ => _ = meeting.wait(),
+            }
+            done.fetch_add(1, Ordering::Relaxed);
+        });
+        assert_eq!(done.into_inner(), 5);
+        in_two_lanes(&["the lane may outlast the tests"], Some(&End::default()), |_| ());
+    }
+
+    #[test]
     fn only_test_binaries_are_run() {
         let expect =
             Binary { path: "b\\c".into(), target: "t".into(), package: "xtask".into(), folder: "/xtask".into() };
@@ -255,8 +293,8 @@ mod tests {
     }
 
     #[test]
-    fn what_waits_for_its_turn_keeps_its_sweeps_of_safety_and_the_rest_is_always_tested_in_full() {
-        let (tree, turn) = (Tree::at(Path::new("/top")), turns::Turn::Only(vec!["raft".into()]));
+    fn what_waits_for_its_turn_keeps_its_sweeps_of_safety() {
+        let (tree, turn) = (Tree::at(Path::new("/top")), turns::Turn::Only(vec!["raft".into(), "crates".into()]));
         for (folder, package, target, expect) in [
             ("/top/lessons/raft", "lesson-raft", "lesson", ALL_SEEDS),
             ("/top/lessons/paxos", "lesson-paxos", "lesson", SAFETY_SEEDS),
@@ -266,7 +304,9 @@ mod tests {
             ("/top/crates/kit", "netsplit-kit", "kit", ALL_SEEDS),
         ] {
             let binary = announced(folder, &format!("{package}@0.1.7"), target, true).unwrap();
-            let variable = |depth| binary.seeds_variable(&tree, &Scope { depth, turn: turn.clone(), lesson: None });
+            let variable = |depth| {
+                binary.seeds_variable(&tree, &Scope { depth, turn: turn.clone(), lesson: None, busy_lane: None })
+            };
             assert_eq!([Depth::Strict, Depth::Brief].map(variable), [Some(expect), None], "{package} {target}");
         }
     }

@@ -19,7 +19,7 @@ const EVERYTHING: &str = "all";
 /// The lesson that is always tested in full.
 const ALWAYS: &str = "raft";
 /// How many of the other lessons are.
-const LESSONS_CHOSEN: usize = 5;
+const LESSONS_CHOSEN: usize = 3;
 /// A lesson counts as changed if one of so many latest commits changed it.
 const COMMITS_RECENT: &str = "20";
 
@@ -27,8 +27,11 @@ const COMMITS_RECENT: &str = "20";
 pub const INTEGRATION: &str = "it";
 /// The long sweeps of the workshop's assignments.
 pub const WORKSHOP: &str = "workshop";
-/// Besides the lessons, one of these has its turn. The last stands for the repetitions in Firefox and WebKit.
-const PARTS: [&str; 3] = [INTEGRATION, WORKSHOP, "browsers"];
+/// The long sweeps of the other crates, such as those of the page's model and of grading.
+pub const CRATES: &str = "crates";
+/// Besides the lessons, one of these has its turn. `browsers` stands for the repetitions in Firefox and WebKit, and
+/// `screens` for those on a further screen, language or theme.
+const PARTS: [&str; 5] = [INTEGRATION, WORKSHOP, CRATES, "browsers", "screens"];
 
 /// The lessons and parts that are tested in full.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -136,7 +139,7 @@ mod tests {
 
     #[test]
     fn every_lesson_and_part_gets_its_share_of_turns() {
-        const COMMITS: usize = 600;
+        const COMMITS: usize = 1_500;
         let lessons = all_lessons();
         let turns = Vec::from_iter((0..COMMITS).map(|commit| Turn::drawn(&format!("{commit:040x}"), "", &lessons)));
         let count = |name: &str| turns.iter().filter(|turn| turn.has(name)).count();
@@ -145,7 +148,7 @@ mod tests {
         for lesson in lessons.iter().filter(|it| *it != ALWAYS) {
             assert!(count(lesson).abs_diff(fair) < fair / 3, "{lesson} has {} turns, not {fair}", count(lesson));
         }
-        assert!(PARTS.iter().all(|part| count(part) > COMMITS / 4));
+        assert!(PARTS.iter().all(|part| count(part) > COMMITS / PARTS.len() * 3 / 4));
         for turn in &turns {
             assert_eq!(lessons.iter().filter(|it| turn.has(it)).count(), 1 + LESSONS_CHOSEN);
             assert_eq!(PARTS.iter().filter(|it| turn.has(it)).count(), 1);
@@ -166,12 +169,11 @@ mod tests {
     fn the_lessons_whose_source_was_changed_last_come_first() {
         let commit =
             |lessons: &[&str]| String::from_iter(lessons.iter().map(|it| format!("lessons/{it}/src/lib.rs\n")));
-        let log =
-            [commit(&["paxos", "raft"]), "lessons/hdfs/en.md".into(), commit(&["cache", "locks", "pbft", "retry"])];
+        let log = [commit(&["paxos", "raft"]), "lessons/hdfs/en.md".into(), commit(&["cache", "retry"])];
         let log = log.join("\0") + "\0" + &commit(&["voting"]);
         for hash in ["1", "2", "3"] {
             let turn = Turn::drawn(hash, &log, &all_lessons()).value();
-            assert!(turn.starts_with("raft,cache,locks,paxos,pbft,retry,"), "{turn}");
+            assert!(turn.starts_with("raft,cache,paxos,retry,"), "{turn}");
         }
     }
 

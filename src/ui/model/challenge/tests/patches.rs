@@ -11,9 +11,11 @@ use crate::ui::model::challenge::{Class, Held, Patch, System};
 use kit::session::playground::Player;
 use std::collections::BTreeSet;
 use std::rc::Rc;
+use testkit::seeds::seeds;
 use xxhash_rust::xxh64::xxh64;
 
-/// How many variations of a round's best solution are searched.
+/// How many variations of a round's best solution are searched. All count towards its wins, and [`seeds`] of them are
+/// also checked, and tried on the fix.
 const VARIATIONS: u64 = 300;
 
 #[test]
@@ -128,6 +130,9 @@ fn a_search_with_a_rounds_tools_breaks_its_system_and_never_the_fix() {
             let place = format!("{}, seed {seed}", name(system));
             let (end, acts) = play_variation(&start, &presses, seed);
             wins += u64::from(end.attempt.is_solved());
+            if seed >= seeds(VARIATIONS) {
+                continue;
+            }
             if checked.insert(Rc::as_ptr(&end)) {
                 show(&end.attempt);
                 if end.attempt.is_solved() {
