@@ -163,18 +163,23 @@ fn has_only_tolerated_crashes(run: &Session) -> bool {
 }
 
 /// Whether some requests fail without any fault, while others still succeed. Under repair, modules fail by themselves.
-/// A saga is cancelled once the trial's transfers have emptied an account.
-fn is_unsteady_by_design(run: &mut Session, random: &mut Random) -> bool {
+/// A saga is cancelled once the trial's transfers have emptied an account. In quorum replication, a request names the one
+/// server that it is sent to, so the outlook's `sentence` rightly calls it stuck if that server has crashed.
+fn is_unsteady_by_design(run: &mut Session, sentence: &str, random: &mut Random) -> bool {
     const REPAIR: i64 = 2;
     const SAGA: i64 = 2;
-    let mode = match run.about().id {
-        "redundancy" => REPAIR,
-        "transactions" => SAGA,
+    let has_mode = |mode| run.params().get(run.param_specs(), "mode") == mode;
+    let crashed = only_crashes(run).unwrap_or_default();
+    let is_by_design = match run.about().id {
+        "redundancy" => has_mode(REPAIR),
+        "transactions" => has_mode(SAGA),
+        "quorum-replication" => run.nodes().iter().any(|(id, name, _)| {
+            crashed.contains(id) && sentence.contains(&format!(" at {name}”, even if it asks again"))
+        }),
         _ => return false,
     };
-    let (judge, first_record) = (judge(run).expect("both have a judge"), run.record_count());
-    run.params().get(run.param_specs(), "mode") == mode
-        && judge.first_success(run, first_record, ROUNDS, random).is_some()
+    let (judge, first_record) = (judge(run).expect("each has a judge"), run.record_count());
+    is_by_design && judge.first_success(run, first_record, ROUNDS, random).is_some()
 }
 
 /// The time for one round of requests: a pace, and some round trips over the slowest link.
@@ -248,7 +253,9 @@ fn check_outlook(run: &mut Session, random: &mut Random) -> Played {
         Progress::Denied => ROUNDS / 2,
         _ => {
             let is_withdrawn = kit::session::is_promise_withdrawn(run);
-            let has_stalled = is_withdrawn && has_only_tolerated_crashes(run) && !is_unsteady_by_design(run, random);
+            let has_stalled = is_withdrawn
+                && has_only_tolerated_crashes(run)
+                && !is_unsteady_by_design(run, &outlook.sentence, random);
             let failure =
                 has_stalled.then(|| format!("{id} tolerates these crashes, but “{}”: {link}", outlook.sentence));
             return Played { progress, is_withdrawn, failure };

@@ -8,7 +8,6 @@ use crate::sim::Micros;
 use crate::ui::model::challenge::attempt::Attempt;
 use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::{Class, System};
-use testkit::seeds::seeds;
 use xxhash_rust::xxh64::xxh64;
 
 const RUNS: u64 = 40;
@@ -101,8 +100,7 @@ fn every_ending_of_random_presses_is_true_and_replays_from_its_link() {
         // A crowd makes a run a hundred times as long.
         for seed in 0..if round.pace.step.is_some() { RUNS / 4 } else { RUNS } {
             let (mut attempt, place) = (begin(system), format!("{}, seed {seed}", name(system)));
-            let mut seen: fn(&Attempt) = if seed < seeds(RUNS) { show } else { |_| () };
-            let acts = press_at_random(&mut attempt, seed, &mut seen);
+            let acts = press_at_random(&mut attempt, seed, &mut show);
             let link = attempt.run().link().unwrap();
             let reopened =
                 Attempt::of_link(challenge, &link, opening(challenge)).unwrap_or_else(|why| panic!("{place}: {why:?}"));
