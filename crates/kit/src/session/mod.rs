@@ -76,7 +76,7 @@ pub use narration::tried_outlook::{is_promise_withdrawn, outlook};
 pub use play::in_flight::{FlightRow, in_flight};
 pub use play::log_reader::{LogReader, LogTable};
 pub use play::node_table::{NodeRow, TableView};
-pub use play::reader::{RecordHead, RunReader};
+pub use play::reader::{RecordHead, RunReader, Sending};
 pub use play::reading_clock::{ReadingClock, Viewing};
 pub use play::remedies::remedies;
 pub use play::side_by_side::SideBySide;

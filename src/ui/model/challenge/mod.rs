@@ -6,7 +6,7 @@
 pub mod address;
 pub mod attempt;
 pub mod dare;
-mod events;
+pub mod events;
 pub mod list;
 pub mod names;
 pub mod picture;

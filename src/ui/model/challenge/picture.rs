@@ -4,7 +4,7 @@ use super::names::PlainNames;
 use super::program::Program;
 use super::{Words, in_lang};
 use crate::i18n::Lang;
-use crate::scene::{Fact, Form, Piece, Scene, Spot, Zone};
+use crate::scene::{Fact, Form, Piece, Point, Scene, Spot, Zone};
 use crate::session::{Outcome, Session};
 use crate::sim::{Micros, NodeId};
 use crate::ui::model::thing::Thing;
@@ -140,6 +140,19 @@ impl Picture {
         self.grid.iter().position(|row| row.split(' ').any(|place| holds(place, name)))
     }
 
+    /// The places of its grid that are not empty, with their positions as shares of the width and the height.
+    pub fn spots(&self) -> Vec<(&'static str, Point)> {
+        let share = |index: usize, count: usize| if count > 1 { index as f64 / (count - 1) as f64 } else { 0.5 };
+        let mut spots = Vec::new();
+        for (row, line) in self.grid.iter().enumerate() {
+            for (column, place) in line.split(' ').enumerate().filter(|(_, place)| *place != "-") {
+                spots
+                    .push((place, Point { x: share(column, line.split(' ').count()), y: share(row, self.grid.len()) }));
+            }
+        }
+        spots
+    }
+
     pub fn draws(&self, name: &str) -> bool {
         self.row_of(name).is_some()
     }
@@ -206,26 +219,21 @@ impl Picture {
     }
 
     fn zones(&self, staging: &Staging, program: &Program, lang: Lang) -> Vec<Zone> {
-        let share = |index: usize, count: usize| if count > 1 { index as f64 / (count - 1) as f64 } else { 0.5 };
         let mut zones = Vec::new();
-        for (row, line) in self.grid.iter().enumerate() {
-            for (column, place) in line.split(' ').enumerate().filter(|(_, place)| *place != "-") {
-                let nodes = staging.scene.nodes.iter().filter(|node| holds(place, &node.name)).map(|node| node.id);
-                let (x, y) = (share(column, line.split(' ').count()), share(row, self.grid.len()));
-                let width_px = self.plate_of(place).and_then(|rows| rows.width_px).unwrap_or(self.width_px);
-                let width_px = if line.contains(' ') { width_px } else { width_px.max(LONE_WIDTH_PX) };
-                let rows = self.row_count(place, program) as u8;
-                let (zone, spot) = match self.crowd.filter(|_| place.ends_with('*')) {
-                    Some(caption) => (
-                        Zone::of(Form::Grid, nodes).captioned(in_lang(caption, lang)),
-                        Spot::on_stage().x(0.05..=0.95).y(y..=y + CROWD_HEIGHT),
-                    ),
-                    None => {
-                        (Zone::of(Form::Line, nodes), Spot::on_stage().x(x).y(y).box_width_px(width_px).box_rows(rows))
-                    }
-                };
-                zones.push(zone.on_laptop(spot).on_phone(spot));
-            }
+        for (place, Point { x, y }) in self.spots() {
+            let nodes = staging.scene.nodes.iter().filter(|node| holds(place, &node.name)).map(|node| node.id);
+            let width_px = self.plate_of(place).and_then(|rows| rows.width_px).unwrap_or(self.width_px);
+            let is_alone_in_row = self.grid.contains(&place);
+            let width_px = if is_alone_in_row { width_px.max(LONE_WIDTH_PX) } else { width_px };
+            let rows = self.row_count(place, program) as u8;
+            let (zone, spot) = match self.crowd.filter(|_| place.ends_with('*')) {
+                Some(caption) => (
+                    Zone::of(Form::Grid, nodes).captioned(in_lang(caption, lang)),
+                    Spot::on_stage().x(0.05..=0.95).y(y..=y + CROWD_HEIGHT),
+                ),
+                None => (Zone::of(Form::Line, nodes), Spot::on_stage().x(x).y(y).box_width_px(width_px).box_rows(rows)),
+            };
+            zones.push(zone.on_laptop(spot).on_phone(spot));
         }
         zones
     }

@@ -1,6 +1,7 @@
 //! The few lines of program that a challenge shows, and what a patch changes in them.
 
 use super::events::{self, Pattern};
+use super::picture::Picture;
 use super::{Challenge, Patch, System, Words, in_lang};
 use crate::i18n::Lang;
 use crate::scene::{Fact, Piece, Tint};
@@ -69,7 +70,7 @@ fn is_replaced(line: &Line, patched: &[Line]) -> bool {
 
 /// The lines that a system shows.
 pub struct Program {
-    system: System,
+    picture: &'static Picture,
     lines: Lines,
 }
 
@@ -81,7 +82,13 @@ impl Program {
         let stays =
             |line: &&Line| !is_replaced(line, patched) && (!needs_room || matches!(line.cue, Some(Cue::Step(_))));
         let change = |line: &Line| if line.is_among(own) { Change::Kept } else { Change::Added };
-        Self { system, lines: own.iter().filter(stays).chain(patched).map(|line| (line, change(line))).collect() }
+        let lines = own.iter().filter(stays).chain(patched).map(|line| (line, change(line))).collect();
+        Self { picture: &system.round.picture, lines }
+    }
+
+    /// For a picture without lines.
+    pub fn none(picture: &'static Picture) -> Self {
+        Self { picture, lines: Vec::new() }
     }
 
     pub fn in_text(&self) -> Lines {
@@ -105,7 +112,7 @@ impl Program {
     /// Whether a line is among those that ran last.
     fn has_just_run(&self, run: &Session, line: &Line) -> bool {
         let Some(Cue::Event(own)) = line.cue else { return false };
-        let events = events::since(run, 0, &self.system.round.picture);
+        let events = events::since(run, 0, self.picture);
         let step_of = |pattern| Some(events::find(run, &events, pattern)?.step);
         let cues = self.lines.iter().filter_map(|(line, _)| match line.cue? {
             Cue::Event(pattern) => Some(pattern),

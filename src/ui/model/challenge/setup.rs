@@ -1,7 +1,7 @@
 //! Opens the run of a challenge. The home page plays the first one too, so this needs none of their texts.
 
 use crate::lessons::Opening;
-use crate::session::{Params, Session};
+use crate::session::{Param, Params, Session};
 
 pub const SEED: u64 = 1;
 
@@ -13,10 +13,14 @@ pub const FIRST_SETTINGS: &str = "backup=off cache=off breaker=none budget=none"
 pub fn open(opening: &Opening, task: &str, settings: &[&str]) -> Option<Box<Session>> {
     let (specs, defaults) = (opening.params, Params::defaults(opening.params));
     let task = (opening.open)(defaults.clone(), SEED).ok()?.tasks().into_iter().find(|it| it.id == task)?;
-    let mut params = defaults.with_each(specs, task.params).ok()?;
+    (opening.open)(with_settings(specs, defaults.with_each(specs, task.params).ok()?, settings)?, SEED).ok()
+}
+
+/// Applies lines of `key=value` with spaces between.
+pub fn with_settings(specs: &'static [Param], mut params: Params, settings: &[&str]) -> Option<Params> {
     for setting in settings.iter().flat_map(|line| line.split_whitespace()) {
         let (key, word) = setting.split_once('=')?;
         params = params.with(specs, key, specs.iter().find(|spec| spec.key == key)?.parse(word)?).ok()?;
     }
-    (opening.open)(params, SEED).ok()
+    Some(params)
 }

@@ -4,6 +4,7 @@ use crate::board::Plate;
 use crate::scene::{Capsule, Tint};
 use crate::session::lesson::declarations::{NodeView, Returned};
 use crate::session::run::session::Session;
+use crate::session::world::trace::AnyEvent;
 use engine::i18n::Lang;
 use engine::internal::words::Told;
 use engine::sim::{Micros, NodeId, Power, RecordId};
@@ -23,6 +24,19 @@ pub struct RecordHead {
     pub cause: Option<RecordId>,
 }
 
+/// A message that was sent.
+#[derive(Copy, Clone)]
+#[allow(missing_docs)]
+pub struct Sending {
+    /// The record that sent it.
+    pub record: RecordId,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub sent_at: Micros,
+    /// When its receiver handled it. `None` if it was lost, or is still on its way.
+    pub handled_at: Option<Micros>,
+}
+
 impl<'a> RunReader<'a> {
     /// The reader of a run.
     pub fn of(run: &'a Session) -> Self {
@@ -33,6 +47,21 @@ impl<'a> RunReader<'a> {
     pub fn records(self) -> impl DoubleEndedIterator<Item = RecordHead> + 'a {
         let heads = self.0.trace().range(0, self.0.state.at.records);
         heads.map(|it| RecordHead { id: it.id, step: it.step, at: it.at, node: it.node, cause: it.cause })
+    }
+
+    /// The messages that were sent at this time or later, in order. It reads no text, so it is quick.
+    pub fn messages_since(self, since: Micros) -> Vec<Sending> {
+        let (trace, mut all) = (self.0.trace(), Vec::<Sending>::new());
+        for head in trace.range(0, self.0.state.at.records).skip_while(|it| it.at < since) {
+            if let (Some(from), Some((_, to))) = (head.node, trace.sent(head.id)) {
+                all.push(Sending { record: head.id, from, to, sent_at: head.at, handled_at: None });
+            } else if let (AnyEvent::MessageEnd { lost: None, .. }, Some(sent)) = (head.what, head.cause)
+                && let Ok(index) = all.binary_search_by_key(&sent, |it| it.record)
+            {
+                all[index].handled_at.get_or_insert(head.at);
+            }
+        }
+        all
     }
 
     /// The content of a record.
@@ -65,6 +94,21 @@ impl<'a> RunReader<'a> {
     /// Whether that message is periodic.
     pub fn is_periodic(self, id: RecordId) -> bool {
         self.0.trace().is_periodic(id)
+    }
+
+    /// Whether that message answers another.
+    pub fn is_answer(self, id: RecordId) -> bool {
+        self.0.trace().message_type(id).is_some_and(|it| it.is_answer())
+    }
+
+    /// Whether all messages from one node to another are lost.
+    pub fn is_cut(self, from: NodeId, to: NodeId) -> bool {
+        self.0.state.world.network().cut(from, to).is_some()
+    }
+
+    /// How much faster than true time a node's clock runs, in parts per million.
+    pub fn drift_ppm(self, node: NodeId) -> i32 {
+        self.0.state.world.condition(node).map_or(0, |it| it.clock.drift_ppm())
     }
 
     /// A node's name.

@@ -17,6 +17,13 @@ impl Session {
         fork
     }
 
+    /// A [fork](Self::fork) whose steps are quicker, since it has no monitors. It has no verdicts, and cannot be drawn.
+    pub fn unmonitored_fork(&self) -> Self {
+        let mut fork = self.fork();
+        fork.state.world.drop_monitors();
+        fork
+    }
+
     /// A new run with the settings and the seed of this one, which judges a task even if it lacks that task's settings. Its
     /// link opens an ordinary run, so this earns no homework.
     pub fn judging_task(&self, id: &str) -> Option<Self> {

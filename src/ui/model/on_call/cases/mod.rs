@@ -1,0 +1,46 @@
+//! The cases.
+
+mod consensus;
+mod services;
+
+use super::Case;
+use super::listing::{self, Listed};
+use super::users::Good;
+use crate::ui::model::challenge::picture::{Picture, PlateRows};
+
+static CASES: &[&Case] = &[&services::FAILED_PAYMENTS, &services::TIMEOUTS, &consensus::NO_ANSWERS];
+
+pub fn of(listed: &Listed) -> &'static Case {
+    CASES.iter().find(|case| case.listed.id == listed.id).expect("the tests open every listed case")
+}
+
+/// In the replay, a node shows its name, its role and its faults.
+const fn map(grid: &'static [&'static str]) -> Picture {
+    const PLATES: &[PlateRows] = &[PlateRows::of("", &[]).with_role()];
+    Picture::new(grid, 112.0, PLATES)
+}
+
+/// What a case has unless it says otherwise.
+const USUAL: Case = Case {
+    listed: &listing::FAILED_PAYMENTS,
+    settings: "",
+    start: &[],
+    traffic: None,
+    good: Good::within(1_000),
+    onset_ms: 3_000,
+    bar_ms: 1_000,
+    picture: map(&[]),
+    off: "",
+    links: "",
+    suspects: "",
+    suspect_links: "",
+    faults: &[],
+    log: &[],
+    has_quotes: false,
+    has_roles: false,
+    remedies: &[],
+    looks_max: 0,
+    system: ("", ""),
+    hint: ("", ""),
+    endings: &[],
+};

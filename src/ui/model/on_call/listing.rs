@@ -1,0 +1,81 @@
+//! The cases by name. Lists and the search use these without the code that plays them.
+
+use crate::ui::model::challenge::Words;
+use crate::ui::model::challenge::progress::Progress;
+use crate::ui::model::route::challenge_hash;
+
+/// In the place of a challenge's lesson.
+pub const ON_CALL: &str = "on-call";
+/// A night has so many ticks to win.
+pub const TICKS: usize = 3;
+
+pub struct Listed {
+    /// Its name in addresses and in the stored progress. Like the title, it does not give the cause away.
+    pub id: &'static str,
+    pub lesson: &'static str,
+    pub title: Words,
+}
+
+impl Listed {
+    /// Its name among the challenges. The stored progress has the fewest ticks that were missed.
+    pub fn challenge_id(&self) -> String {
+        format!("{ON_CALL}/{}", self.id)
+    }
+
+    pub fn hash(&self) -> String {
+        challenge_hash(&self.challenge_id(), None)
+    }
+
+    /// Its number in the list, from one.
+    pub fn number(&self) -> usize {
+        LISTED.iter().take_while(|other| other.id != self.id).count() + 1
+    }
+
+    /// The most ticks that were won on one night. `None` if it is not solved.
+    pub fn ticks(&self, progress: &Progress) -> Option<usize> {
+        Some(TICKS.saturating_sub(progress.moves(&self.challenge_id())?))
+    }
+}
+
+/// The first case that is not solved, or else the first.
+pub fn next(progress: &Progress) -> &'static Listed {
+    LISTED.iter().find(|it| it.ticks(progress).is_none()).unwrap_or(&LISTED[0])
+}
+
+/// The alerts are kept out of [`Listed`], so that the list of challenges need not download them.
+macro_rules! listed {
+    ($($name:ident { $id:literal, $lesson:literal, $title:expr, $alert:expr $(,)? })*) => {
+        $(pub static $name: Listed = Listed { id: $id, lesson: $lesson, title: $title };)*
+
+        /// In rising order of difficulty.
+        pub static LISTED: &[&Listed] = &[$(&$name),*];
+
+        impl Listed {
+            /// What the users have noticed.
+            pub fn alert(&self) -> Words {
+                match self.id {
+                    $($id => $alert,)*
+                    _ => self.title,
+                }
+            }
+        }
+    };
+}
+
+listed! {
+    FAILED_PAYMENTS {
+        "failed-payments", "retry",
+        ("Payments that fail", "失败的付款"),
+        ("Many payments end in an error.", "很多付款以出错告终。"),
+    }
+    TIMEOUTS {
+        "timeouts", "load-balancing",
+        ("Every third page", "每三个页面就有一个"),
+        ("About every third page request times out.", "大约每三个页面请求就有一个超时。"),
+    }
+    NO_ANSWERS {
+        "no-answers", "raft",
+        ("Five servers, no answers", "五台服务器，没有答复"),
+        ("Few requests to the cluster get through.", "发给集群的请求很少能得到答复。"),
+    }
+}

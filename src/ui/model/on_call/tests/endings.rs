@@ -1,0 +1,83 @@
+//! What an ending says is true of every night that has it.
+
+use super::{all_cases, case, quiet};
+use crate::i18n::Lang;
+use crate::lessons::stories;
+use crate::session::RunReader;
+use crate::ui::model::on_call::night::{Draw, Night};
+use crate::ui::model::on_call::users::{self, Users};
+use crate::ui::model::on_call::{Case, Name};
+use kit::session::export::note_values;
+
+fn nights(case: &'static Case) -> impl Iterator<Item = Night> {
+    Draw::all(case).into_iter().map(move |draw| Night::play(quiet(case, draw.seed), draw))
+}
+
+/// How many notes since the window began have this name, and values with this part. An empty `node` is any.
+fn notes(night: &Night, node: Name, name: &str, part: &str) -> usize {
+    let (case, run) = (night.run.case, &night.run.session);
+    let id = (!node.is_empty()).then(|| night.run.id(node));
+    let late = RunReader::of(run).records().filter(|it| it.at.as_ms() >= case.alert_ms() - case.window_ms());
+    let own = late.filter(|it| id.is_none() || it.node == id).filter_map(|it| note_values(run, it.id));
+    own.filter(|(note, values)| note == name && values.contains(part)).count()
+}
+
+/// Whether users are served as usual, some seconds after the same fault in a system that differs.
+fn is_prevented_in(changed: Case, draw: Draw) -> bool {
+    let changed: &Case = Box::leak(Box::new(changed));
+    let Night { run, quiet, .. } = Night::play(quiet(changed, draw.seed), draw);
+    let [good, usual] = [run, quiet.run].map(|mut run| {
+        run.play_until(changed.alert_ms() + 8 * changed.bar_ms);
+        users::bars(&run)
+    });
+    Users { good, usual }.have_recovered()
+}
+
+fn is_prevented_by(settings: &str, night: &Night) -> bool {
+    let settings = format!("{} {settings}", night.run.case.settings).leak();
+    is_prevented_in(Case { settings, ..*night.run.case }, night.draw)
+}
+
+#[test]
+fn every_ending_is_drawn_names_only_its_places_and_leads_to_a_story() {
+    for case in all_cases() {
+        let mut used = Vec::new();
+        for draw in Draw::all(case) {
+            let ending = quiet(case, draw.seed).ending(draw.cause).unwrap();
+            assert!(Lang::ALL.into_iter().all(|lang| !draw.cause.in_words(ending.account, lang).contains('{')));
+            assert!(stories(case.listed.lesson).iter().any(|story| story.name == ending.story), "{}", ending.story);
+            kit::add_once(&mut used, ending.account);
+        }
+        assert_eq!(used.len(), case.endings.len(), "{}", case.listed.id);
+    }
+}
+
+#[test]
+fn only_lost_replies_leave_failed_payments_charged() {
+    for night in nights(case("failed-payments")) {
+        let client = night.draw.cause.places().find(|it| *it != "S").unwrap();
+        assert!(notes(&night, client, "reported-failure", "") > 0);
+        assert_eq!(notes(&night, "S", "charged", client) > 0, night.draw.cause.first == "S");
+    }
+}
+
+#[test]
+fn a_health_check_cures_every_silent_server() {
+    assert!(nights(case("timeouts")).all(|night| is_prevented_by("mode=health passive=off", &night)));
+}
+
+#[test]
+fn a_deaf_follower_deposes_leaders_and_a_deaf_leader_stays() {
+    for night in nights(case("no-answers")) {
+        let cause = night.draw.cause;
+        if night.quiet.ending(cause).unwrap().of_leaders == Some(true) {
+            assert_eq!((notes(&night, "", "became-candidate", ""), notes(&night, "", "committed", "")), (0, 0));
+            assert!(!is_prevented_by("pre_vote=on", &night) && is_prevented_by("pre_vote=on check_quorum=on", &night));
+        } else {
+            assert!(
+                notes(&night, cause.first, "became-candidate", "") > 5 && notes(&night, "", "became-leader", "") > 1
+            );
+            assert!(is_prevented_by("pre_vote=on", &night));
+        }
+    }
+}
