@@ -15,6 +15,7 @@ use super::lesson_page::panels_chunk::Panels;
 use super::lesson_page::tools_chunk::{TOOLS_CHUNK, TOOLS_SLOT, Tools, ToolsChunk};
 use super::lesson_page::views::inspector::{INSIDE, INSIDE_SLOT, Inside};
 use super::lesson_page::views::layout::ADDING_SLOT;
+use super::pages::challenges::on_call::{DrawCase, ON_CALL, ON_CALL_SLOT};
 use super::pages::challenges::{CHALLENGES, CHALLENGES_SLOT, ChallengesParts};
 use super::pages::class::{self, CLASS, ClassParts};
 use super::pages::designer::{DESIGNER, DESIGNER_SLOT, DesignerParts};
@@ -107,6 +108,12 @@ kit::chunk! {
 }
 
 kit::chunk! {
+    on_call;
+    /// The page of a case of *On call*.
+    fn fetch_on_call() -> &'static DrawCase { &ON_CALL }
+}
+
+kit::chunk! {
     topics;
     /// The search in the lessons' text.
     fn fetch_topics() -> &'static DrawTopics { &TOPICS }
@@ -141,6 +148,7 @@ async fn load(chunk: Chunk) -> Result<(), Missing> {
         Chunk::Practice => PRACTICE_SLOT.fill(fetch_practice().await?),
         Chunk::Reading => READING_SLOT.fill(fetch_reading().await?),
         Chunk::Challenges => CHALLENGES_SLOT.fill(fetch_challenges().await?),
+        Chunk::OnCall => ON_CALL_SLOT.fill(fetch_on_call().await?),
         Chunk::Topics => TOPICS_SLOT.fill(fetch_topics().await?),
         Chunk::Story => fill_story(fetch_story().await?),
         Chunk::Lesson(_) | Chunk::Whole(_) | Chunk::Links => return Err(Missing),
@@ -164,6 +172,7 @@ fn fill_all() {
     READING_SLOT.fill(&READING);
     fill_story(&STORY);
     CHALLENGES_SLOT.fill(&CHALLENGES);
+    ON_CALL_SLOT.fill(&ON_CALL);
     TOPICS_SLOT.fill(&TOPICS);
     fill_what_if(&WHAT_IF);
 }

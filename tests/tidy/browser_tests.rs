@@ -4,7 +4,7 @@ use super::Breach;
 
 const FOLDER: &str = "tests/e2e/";
 /// How many tests the topics may declare. One that a loop repeats, as for each lesson, counts once.
-const TESTS_MAX: usize = 298;
+const TESTS_MAX: usize = 300;
 
 const TOO_MANY: &str = "a test belongs in the browser only if it needs layout, focus, touch, storage across tabs, chunks \
     or a service worker: test the model natively, or add to a test that opens the same page";

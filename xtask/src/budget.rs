@@ -34,6 +34,8 @@ pub enum Budget {
     Lab,
     /// A first visit to a challenge.
     Challenge,
+    /// A first visit to a case of *On call*.
+    OnCall,
     /// A first visit to a question of *What if*.
     WhatIf,
     /// The workshop's chunk, the interpreter and the editor.
@@ -53,6 +55,7 @@ impl Budget {
             Self::Further => 112 * 1024,
             Self::Lab => 265 * 1024,
             Self::Challenge => 575 * 1024,
+            Self::OnCall => 620 * 1024,
             Self::WhatIf => 590 * 1024,
             Self::Workshop => 702 * 1000,
         }
@@ -69,6 +72,7 @@ impl Budget {
             Self::Further => "going on to",
             Self::Lab => "the lab of",
             Self::Challenge => "a challenge on",
+            Self::OnCall => "On call on",
             Self::WhatIf => "What if on",
             Self::Workshop => "opening the",
         }
@@ -350,6 +354,7 @@ mod tests {
             Budget::Further,
             Budget::Lab,
             Budget::Challenge,
+            Budget::OnCall,
             Budget::WhatIf,
             Budget::Workshop,
         ] {

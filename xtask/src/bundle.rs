@@ -25,6 +25,7 @@ pub fn build(tree: &Tree, public_url: Option<&str>) -> Result<Option<&'static st
     for lesson in ["retry", "raft"] {
         let files = |chunk| budget::page_files(&read, &page, chunk, lesson);
         visits.push((lesson, (budget::Budget::Challenge, files(plan::CHALLENGES))));
+        visits.push((lesson, (budget::Budget::OnCall, files(plan::ON_CALL))));
         visits.push((lesson, (budget::Budget::WhatIf, files(plan::WHAT_IF))));
     }
     visits.push((plan::WORKSHOP, budget::workshop_files(&read, &page)));

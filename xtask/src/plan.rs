@@ -40,6 +40,8 @@ pub const PRACTICE_OF: &str = "_practice";
 const STORY: &str = "story";
 /// The chunk of the challenges. A first visit may wait for it, so it has its own copy of what it uses of other pages.
 pub const CHALLENGES: &str = "challenges";
+/// The chunk of *On call*, which builds on that of the challenges.
+pub const ON_CALL: &str = "on_call";
 /// The chunk of *What if*. Like that of the challenges, it needs no other page's.
 pub const WHAT_IF: &str = "what_if";
 /// The chunk of the home page's search in the lessons' text.
@@ -53,9 +55,9 @@ const PAGES: &str = "pages";
 /// The chunk that grades.
 const CLASS: &str = "class";
 /// The chunks of the page that are no lessons, besides the lab.
-const NON_LESSON_CHUNKS: [&str; 15] = [
+const NON_LESSON_CHUNKS: [&str; 16] = [
     HOME, ACTIONS, PANELS, PRACTICE, READING, STORY, CHALLENGES, LINKS, WORKSHOP, DESIGNER, CLASS, PAGES, TOOLS,
-    TOPICS, WHAT_IF,
+    TOPICS, WHAT_IF, ON_CALL,
 ];
 /// The lab's name, and the name suffix of its per-lesson parts.
 const LAB: &str = "lab";
@@ -114,8 +116,11 @@ pub fn chunks(pieces: &Pieces, has_variables: impl Fn(&str) -> bool) -> Chunks {
         if others.contains(WORKSHOP) {
             others.remove(CLASS);
         }
+        if others.contains(CHALLENGES) {
+            others.remove(ON_CALL);
+        }
         // These chunks get their own copy, so that they add nothing to a chunk that other pages load.
-        let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY, CHALLENGES, TOPICS, WHAT_IF];
+        let mut copiers = vec![WORKSHOP, DESIGNER, READING, STORY, CHALLENGES, ON_CALL, TOPICS, WHAT_IF];
         copiers.retain(|name| !has_variables(file) && others.remove(*name));
         // Practice gets a copy too: just one, however many lessons' questions need the piece.
         let practice =
@@ -180,7 +185,7 @@ fn common_chunk(needed_by: &BTreeSet<String>) -> &str {
     // The chunks that take copies are among these only for a piece with variables, which cannot be copied.
     let is_in_lesson_page =
         names.clone().any(|name| [TOOLS, PANELS, READING, STORY].contains(&name) || is_practice_chunk(name));
-    let needs_only_links = needed_by.contains(CHALLENGES) || needed_by.contains(WHAT_IF);
+    let needs_only_links = [CHALLENGES, ON_CALL, WHAT_IF].into_iter().any(|name| needed_by.contains(name));
     match (names.any(is_lab_chunk), is_in_lesson_page) {
         _ if needed_by.contains(HOME) && needs_only_links => SHARED,
         _ if needed_by.contains(HOME) => BASE,
@@ -224,6 +229,7 @@ fn dependencies(chunk: &str) -> Vec<&str> {
         PARTS => vec![SHARED, BASE, LINKS],
         FACES | ANALYSIS => vec![SHARED, BASE, LINKS, PARTS],
         CHALLENGES | WHAT_IF => vec![SHARED, LINKS],
+        ON_CALL => vec![SHARED, LINKS, CHALLENGES],
         PANELS | TOOLS | PRACTICE => vec![SHARED, BASE, LINKS, PARTS, FACES, ACTIONS],
         READING => [dependencies(PANELS), vec![PANELS]].concat(),
         STORY => [dependencies(TOOLS), vec![TOOLS]].concat(),
@@ -244,7 +250,7 @@ fn dependencies(chunk: &str) -> Vec<&str> {
 /// Lessons, the lab, the workshop, the designer, *My story*, the challenges, *What if* and the search in the lessons'
 /// text are kept once they were opened.
 pub fn is_for_all(chunk: &str) -> bool {
-    let on_demand = [LAB, WORKSHOP, DESIGNER, STORY, CHALLENGES, WHAT_IF, TOPICS, ANALYSIS, COURSES];
+    let on_demand = [LAB, WORKSHOP, DESIGNER, STORY, CHALLENGES, ON_CALL, WHAT_IF, TOPICS, ANALYSIS, COURSES];
     is_reserved(chunk) && !on_demand.contains(&chunk)
 }
 
@@ -257,7 +263,7 @@ pub fn is_reserved(name: &str) -> bool {
 pub fn is_listed_by_links(chunk: &str) -> bool {
     is_lab_chunk(chunk)
         || is_practice_chunk(chunk)
-        || [WORKSHOP, DESIGNER, READING, CHALLENGES, TOPICS, WHAT_IF].contains(&chunk)
+        || [WORKSHOP, DESIGNER, READING, CHALLENGES, ON_CALL, TOPICS, WHAT_IF].contains(&chunk)
 }
 
 /// The names of the lessons in a plan: those that the lab has a part for.

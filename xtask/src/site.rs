@@ -130,6 +130,7 @@ fn startup_html(public: &str, page: &Page) -> String {
         line("actions", files(&[plan::ACTIONS])),
         line("challenges", files(&[plan::CHALLENGES])),
         // The pages of lessons leave out the keys that begin with a slash.
+        line("/on-call", files(&[plan::ON_CALL])),
         line("/what-if/", files(&[plan::WHAT_IF])),
         line("links", files(&[plan::LINKS])),
         line("tools", files(&[plan::TOOLS])),

@@ -53,6 +53,8 @@ pub enum Chunk {
     Story,
     /// The pages of the challenges.
     Challenges,
+    /// The page of a case of *On call*.
+    OnCall,
     /// The search in the lessons' text.
     Topics,
     /// The page *What if*.

@@ -29,7 +29,7 @@ pub(super) mod modes;
 pub(crate) mod my_courses;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod my_story;
-#[cfg(all(test, not(target_arch = "wasm32")))]
+#[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod on_call;
 #[cfg(any(test, target_arch = "wasm32"))]
 pub(crate) mod onward;

@@ -143,6 +143,8 @@ export default {
     }
     await page.goto(`${visits.address}#/challenges/raft/break-vote`);
     await page.locator('.challenge .nodes .node').first().waitFor();
+    await page.goto(`${visits.address}#/challenges/on-call/no-answers`);
+    await page.locator('.night__node').first().waitFor();
     await page.goto(`${visits.address}#/what-if/quorums?row=3,2,2`);
     await page.locator('.what-if[data-complete=true]').waitFor();
     await page.goto(`${visits.address}#/teach`);

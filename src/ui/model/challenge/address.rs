@@ -1,9 +1,10 @@
-//! The addresses of challenges: `#/challenges`, `#/challenges/end`, `#/challenges/LESSON`, and
-//! `#/challenges/LESSON/TASK` with optional links.
+//! The addresses of challenges: `#/challenges`, `#/challenges/end`, `#/challenges/LESSON`,
+//! `#/challenges/LESSON/TASK` with optional links, and `#/challenges/on-call/CASE`.
 
 use super::progress::Progress;
 use super::{Challenge, Patch, list};
 use crate::homework::query::{unstuck, value};
+use crate::ui::model::on_call::listing::{self, LISTED, Listed, ON_CALL};
 use crate::ui::model::route::{CHALLENGES, NEXT_CHALLENGE, challenge_hash};
 
 /// In the place of a challenge's id, the last page.
@@ -13,6 +14,8 @@ pub enum Asked<'a> {
     List,
     End,
     Challenge(&'static Challenge, Links<&'a str>),
+    /// A case of *On call*. Its own page reads the rest of the address.
+    Case(&'static Listed),
     /// The name of a challenge that does not exist.
     Unknown(&'a str),
 }
@@ -50,11 +53,15 @@ pub fn parse<'a>(hash: &'a str, progress: &Progress) -> Asked<'a> {
     let (path, query) = hash.split_once('?').unwrap_or((hash, ""));
     let id = path.strip_prefix(CHALLENGES).unwrap_or_default().trim_matches('/');
     let (lesson, task) = id.split_once('/').unwrap_or((id, ""));
+    if let Some(case) = LISTED.iter().find(|it| (ON_CALL, it.id) == (lesson, unstuck(task))) {
+        return Asked::Case(case);
+    }
     match list::all().find(|it| (it.lesson, it.first.task) == (lesson, unstuck(task))) {
         Some(challenge) => Asked::Challenge(challenge, Links { run: value(query, "run"), dare: value(query, "dare") }),
         None => match unstuck(id) {
             NEXT_CHALLENGE => list::unsolved(progress).map_or(Asked::End, |it| Asked::Challenge(it, Links::default())),
             END => Asked::End,
+            ON_CALL if task.is_empty() => Asked::Case(listing::next(progress)),
             "" => Asked::List,
             lesson => list::of_lesson(lesson, progress)
                 .map_or(Asked::Unknown(id), |it| Asked::Challenge(it, Links::default())),

@@ -57,7 +57,7 @@ impl Map {
     pub fn of(inquiry: &Inquiry, quiet: &Quiet, lang: Lang) -> Self {
         let case = inquiry.case;
         let node = |(name, at)| {
-            let (role, plate) = RunReader::of(&quiet.onset.session).plate(quiet.onset.id(name), lang);
+            let (_, plate) = RunReader::of(&quiet.onset.session).plate(quiet.onset.id(name), lang);
             let state = if case.is_off(name) {
                 State::Off
             } else if inquiry.asked.contains(&name) {
@@ -68,7 +68,8 @@ impl Map {
             let caption = match state {
                 State::Off => say!(lang, "switched off", "已关闭"),
                 State::Silent => say!(lang, "no answer", "没有回答"),
-                _ if case.has_roles => say!(lang, "was {role}", "原是{role}"),
+                _ if case.has_roles && quiet.was_leader(name) => say!(lang, "was leader", "原是领导者"),
+                _ if case.has_roles => say!(lang, "was follower", "原是跟随者"),
                 _ => plate.kind.noun.to_lowercase(),
             };
             MapNode { name, at, pictogram: plate.kind.pictogram, caption, state }

@@ -16,6 +16,7 @@ pub mod map;
 pub mod night;
 pub mod recovery;
 pub mod remedy;
+pub mod replay;
 pub mod reply;
 pub mod run;
 pub mod shift;
@@ -68,7 +69,7 @@ pub struct Case {
     pub log: &'static [LogLine],
     /// Whether a node quotes the last answer that it gave to each peer, and got from it.
     pub has_quotes: bool,
-    /// Whether the map shows roles, such as "leader".
+    /// Whether its nodes are leaders and followers.
     pub has_roles: bool,
     pub remedies: &'static [Remedy],
     /// The most nodes that a learner asks on any night, if she follows the hints.

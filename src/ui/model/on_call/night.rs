@@ -60,7 +60,7 @@ impl Quiet {
         &self.evidence.users.usual
     }
 
-    fn was_leader(&self, node: Name) -> bool {
+    pub fn was_leader(&self, node: Name) -> bool {
         self.onset.session.scene(Micros::ZERO, Lang::En).nodes[self.onset.id(node).index()].glance.crowned
     }
 

@@ -26,11 +26,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// For how long a lost message stays on the stage.
-const LINGER: Micros = Micros::from_ms(15);
+pub const LINGER: Micros = Micros::from_ms(15);
 
 const FORWARD: &str = "[data-role=forward]";
 const FIRST_TARGET: &str = "[data-role=target]";
-const HEADING: &str = ".challenge h1";
+pub const HEADING: &str = ".challenge h1";
 
 #[derive(Properties)]
 pub struct Props {

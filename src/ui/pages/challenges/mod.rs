@@ -1,8 +1,10 @@
 //! The pages of the challenges, `#/challenges`. They are a chunk of their own, and their logic is in `model::challenge`.
 
+mod bar;
 mod controller;
 mod ending;
 mod last_page;
+pub(in crate::ui) mod on_call;
 mod overview;
 mod patches;
 mod view;
@@ -19,6 +21,7 @@ use crate::ui::site::challenge_progress::progress;
 use crate::ui::site::shell::Shell;
 use crate::ui::stage::gestures::{RESTING_BOARD, RESTING_BOARD_SLOT};
 use controller::Controller;
+use on_call::ON_CALL_SLOT;
 use yew::prelude::*;
 
 const STYLE: &str = include_str!("../../../../static/challenges.css");
@@ -50,8 +53,12 @@ fn Page() -> Html {
     // A challenge rewrites its address as it is played, and solving it changes which one is next.
     let first = use_state(|| (site_url::asked(), progress()));
     let asked = address::parse(&first.0, &first.1);
-    let lesson = if let Asked::Challenge(challenge, _) = asked { Some(challenge.lesson) } else { None };
-    if let Some(placeholder) = use_chunks(lesson.map(Chunk::Lesson).as_slice()) {
+    let (lesson, chunk) = match asked {
+        Asked::Challenge(challenge, _) => (Some(challenge.lesson), None),
+        Asked::Case(case) => (Some(case.lesson), Some(Chunk::OnCall)),
+        _ => (None, None),
+    };
+    if let Some(placeholder) = use_chunks(&Vec::from_iter(lesson.map(Chunk::Lesson).into_iter().chain(chunk))) {
         return html! { <Shell class="page">{ placeholder }</Shell> };
     }
     let lang = prefs.lang();
@@ -59,6 +66,9 @@ fn Page() -> Html {
         (Asked::Challenge(challenge, Links { run, dare }), Some(opening)) => {
             let links = Links { run: run.map(str::to_owned), dare: dare.map(str::to_owned) };
             html! { <Controller {challenge} {opening} {links} {prefs} /> }
+        }
+        (Asked::Case(case), Some(opening)) => {
+            ON_CALL_SLOT.get().map(|draw| draw(case, opening, prefs)).unwrap_or_default()
         }
         (Asked::End, _) => last_page::page(lang),
         (Asked::Unknown(id), _) => {

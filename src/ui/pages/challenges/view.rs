@@ -1,5 +1,6 @@
 //! A challenge while it is played: the bar, the stage, the goal and the tools.
 
+use super::bar::bar;
 use super::controller::{Controller, Msg, View, Warning};
 use super::overview::move_count;
 use super::patches::listing;
@@ -8,19 +9,14 @@ use crate::scene::{Point, decimal};
 use crate::session::short;
 use crate::sim::NodeId;
 use crate::ui::browser::settings::Prefs;
-use crate::ui::browser::site_url;
 use crate::ui::model::challenge::attempt::{HORIZON, Refusal};
 use crate::ui::model::challenge::picture::on_stage;
 use crate::ui::model::challenge::program::Program;
 use crate::ui::model::challenge::terms;
 use crate::ui::model::challenge::{Class, Words, in_lang, list};
-use crate::ui::model::report::Place;
-use crate::ui::model::route::{CHALLENGES, LessonRoute, challenge_hash};
-use crate::ui::site::bar::{language_button, theme_button};
-use crate::ui::site::report::ReportButton;
+use crate::ui::model::route::{LessonRoute, challenge_hash};
 use crate::ui::stage::terms::Named;
 use crate::ui::stage::{Pick, Stage};
-use crate::ui::widgets::dropdown::Dropdown;
 use crate::ui::widgets::icons::{Sign, icon};
 use crate::ui::widgets::live_region::Live;
 use crate::ui::widgets::option_count::option_count;
@@ -29,11 +25,16 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// A larger stage magnifies the drawing, so that a laptop and a projector show what a phone shows.
-const REFERENCE_SIZE: Point = Point { x: 520.0, y: 400.0 };
+pub const REFERENCE_SIZE: Point = Point { x: 520.0, y: 400.0 };
 /// The most sentences on the last press.
 const NEWS_MAX: usize = 2;
 /// How many earlier presses keep a line above those sentences, so that a win shows its causes.
 const EARLIER_NEWS_MAX: usize = 3;
+
+pub const NOT_STORED: Words = (
+    "This browser refuses to store your progress, so it lasts only until you close or reload the page.",
+    "这个浏览器拒绝保存你的进度，所以关闭或刷新页面后进度就会丢失。",
+);
 
 /// A button that keeps the focus when it cannot be used.
 pub fn button(role: &'static str, class: &'static str, face: Html, on: Option<Callback<MouseEvent>>) -> Html {
@@ -90,40 +91,28 @@ impl Controller {
 
     fn bar(&self, ctx: &Context<Self>, prefs: &Prefs) -> Html {
         let (lang, challenge, system) = (prefs.lang(), self.attempt.system.challenge, self.attempt.system);
-        // The address always has the run.
-        let place = Callback::from(move |()| Place {
-            title: in_lang(challenge.title, lang).to_owned(),
-            run: site_url::site() + &site_url::asked(),
-            card: None,
-        });
-        html! {
-            <header class="bar challenge__bar">
-                <nav class="bar__nav" aria-label={prefs.strings().bar}>
-                    <a class="btn btn--quiet" href={CHALLENGES}>{ icon(Sign::Backward) }<b>{ prefs.strings().bar_challenges }</b></a>
-                    <span>{ say!(lang, "{} of {}", "{}/{}", list::number(challenge), list::all().count()) }
-                        if let Some(round) = system.number().filter(|round| *round > 1) { { say!(lang, " · round {round}", " · 第 {round} 回合") } }
-                    </span>
-                </nav>
-                <Dropdown role="menu" class="btn btn--quiet btn--icon" face={icon(Sign::Pending)} label={lang.pick("Menu", "菜单")}>
-                    <button type="button" class="btn btn--quiet" data-role="start-again" onclick={ctx.link().callback(move |_| Msg::Begin(system))}>
-                        { icon(Sign::Restart) }<span>{ lang.pick("Start again", "重新开始") }</span>
-                    </button>
-                    if system.patch.is_some() {
-                        <button type="button" class="btn btn--quiet" onclick={ctx.link().callback(move |_| Msg::Begin(challenge.unpatched()))}>
-                            { icon(Sign::Fault) }<span>{ lang.pick("Play without the patch", "回到没打补丁的系统") }</span>
-                        </button>
-                    }
-                    if self.open_dare().is_some() {
-                        <button type="button" class="btn btn--quiet" onclick={ctx.link().callback(|_| Msg::WatchDare)}>
-                            { icon(Sign::Play) }<span>{ lang.pick("Watch the sender's run", "看发起者的运行") }</span>
-                        </button>
-                    }
-                    <ReportButton {lang} {place} />
-                    { language_button(prefs, "language") }
-                    <span data-stays="">{ theme_button(prefs) }</span>
-                </Dropdown>
-            </header>
+        let mut position = say!(lang, "{} of {}", "{}/{}", list::number(challenge), list::all().count());
+        if let Some(round) = system.number().filter(|round| *round > 1) {
+            position += &say!(lang, " · round {round}", " · 第 {round} 回合");
         }
+        let items = html! {
+            <>
+                <button type="button" class="btn btn--quiet" data-role="start-again" onclick={ctx.link().callback(move |_| Msg::Begin(system))}>
+                    { icon(Sign::Restart) }<span>{ lang.pick("Start again", "重新开始") }</span>
+                </button>
+                if system.patch.is_some() {
+                    <button type="button" class="btn btn--quiet" onclick={ctx.link().callback(move |_| Msg::Begin(challenge.unpatched()))}>
+                        { icon(Sign::Fault) }<span>{ lang.pick("Play without the patch", "回到没打补丁的系统") }</span>
+                    </button>
+                }
+                if self.open_dare().is_some() {
+                    <button type="button" class="btn btn--quiet" onclick={ctx.link().callback(|_| Msg::WatchDare)}>
+                        { icon(Sign::Play) }<span>{ lang.pick("Watch the sender's run", "看发起者的运行") }</span>
+                    </button>
+                }
+            </>
+        };
+        bar(prefs, in_lang(challenge.title, lang), position, items)
     }
 
     fn stage(&self, ctx: &Context<Self>) -> Html {
@@ -269,9 +258,7 @@ impl Controller {
         let Some(warning) = self.warning else { return self.old_rules_notice(ctx) };
         let content = match warning {
             Warning::NothingHappens => return self.old_rules_notice(ctx),
-            Warning::NotStored => html! { { lang.pick(
-            "This browser refuses to store your progress, so it lasts only until you close or reload the page.",
-            "这个浏览器拒绝保存你的进度，所以关闭或刷新页面后进度就会丢失。") } },
+            Warning::NotStored => in_lang(NOT_STORED, lang).into(),
             Warning::Link(Refusal::Damaged) => html! { { lang.pick(
             "The run in this address is damaged or cut off, so the challenge begins at its start.",
             "地址里的运行已损坏或被截断，所以挑战从头开始。") } },
