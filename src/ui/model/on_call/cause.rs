@@ -175,3 +175,85 @@ pub const ONE_WAY: Fault = Fault {
     acts: &["cut {0}>{1}"],
     ..CRASHED
 };
+
+pub const LOSSY: Fault = Fault {
+    id: "lossy",
+    place: Place::Link,
+    name: ("A lossy link", "链路丢消息"),
+    meaning: ("It loses some of the messages, in both directions.", "一条链路在两个方向上都丢失一部分消息。"),
+    statement: ("The link {0}–{1} loses some messages", "链路 {0}–{1} 丢失一部分消息"),
+    acts: &["loss {0}-{1} {2}%"],
+    strength: 60,
+    ..CRASHED
+};
+
+pub const FAST_CLOCK: Fault = Fault {
+    id: "fast-clock",
+    name: ("A fast clock", "时钟过快"),
+    meaning: ("A node's timers run out too early.", "一个节点的定时器到期得太早。"),
+    statement: ("{0}'s clock runs fast", "{0} 的时钟走得太快"),
+    acts: &["drift {0} +{2}%"],
+    strength: 300,
+    ..CRASHED
+};
+
+pub const SLOW_CLOCK: Fault = Fault {
+    id: "slow-clock",
+    name: ("A slow clock", "时钟过慢"),
+    meaning: ("A node's timers run out too late.", "一个节点的定时器到期得太晚。"),
+    statement: ("{0}'s clock runs slow", "{0} 的时钟走得太慢"),
+    acts: &["drift {0} -{2}%"],
+    strength: 75,
+    ..CRASHED
+};
+
+/// It comes late enough to follow a write that is made just after the onset.
+pub const RESTARTED: Fault = Fault {
+    id: "restarted",
+    name: ("A restart", "重启"),
+    meaning: ("A node went down, and came back with its disk.", "一个节点停了一下，又带着原来的磁盘回来了。"),
+    statement: ("{0} restarted with its disk", "{0} 带着原来的磁盘重启了"),
+    acts: &["crash {0}", "restart {0}"],
+    delay_ms: 600,
+    ..CRASHED
+};
+
+pub const WIPED: Fault = Fault {
+    id: "wiped",
+    name: ("A lost disk", "磁盘丢失"),
+    meaning: ("A node went down, and came back with an empty disk.", "一个节点停了一下，回来时磁盘是空的。"),
+    statement: ("{0} has lost its disk", "{0} 丢了磁盘"),
+    acts: &["crash {0}", "wipe {0}"],
+    ..RESTARTED
+};
+
+pub const ERRORS: Fault = Fault {
+    id: "errors",
+    name: ("A broken program", "程序损坏"),
+    meaning: (
+        "A server answers every request with an error, without doing the work.",
+        "一台服务器不做处理，对每个请求都直接报错。",
+    ),
+    statement: ("{0}'s program is broken", "{0} 的程序坏了"),
+    acts: &["lie {0} quick-error"],
+    ..CRASHED
+};
+
+pub const ONE_WRONG: Fault = Fault {
+    id: "one-wrong",
+    name: ("One faulty module", "一个模块出错"),
+    meaning: ("It computes wrong results.", "它算出错误的结果。"),
+    statement: ("{0} alone computes wrongly", "只有 {0} 算错了"),
+    acts: &["lie {0} wrong"],
+    ..CRASHED
+};
+
+pub const TWO_WRONG: Fault = Fault {
+    id: "two-wrong",
+    place: Place::TwoNodes,
+    name: ("Two faulty modules", "两个模块出错"),
+    meaning: ("They have the same bug.", "它们有同一个缺陷。"),
+    statement: ("{0} and {1} have the same bug", "{0} 和 {1} 有同一个缺陷"),
+    acts: &["lie {0} alike", "lie {1} alike"],
+    ..CRASHED
+};

@@ -63,19 +63,59 @@ macro_rules! listed {
 }
 
 listed! {
+    HANGING_READS {
+        "hanging-reads", "consistent-hashing",
+        ("Your first night", "你的第一晚"),
+        ("Reads from the store hang.", "对存储的读取卡住了。"),
+    }
     FAILED_PAYMENTS {
         "failed-payments", "retry",
         ("Payments that fail", "失败的付款"),
         ("Many payments end in an error.", "很多付款以出错告终。"),
+    }
+    WRONG_RESULTS {
+        "wrong-results", "voting",
+        ("Seven times seven", "七乘七"),
+        ("The results come in time, but they are wrong.", "结果来得很及时，但都是错的。"),
+    }
+    FAILED_ORDERS {
+        "failed-orders", "load-balancing",
+        ("Whose fault is it?", "是谁的错？"),
+        ("About every third order fails.", "大约每三个订单就有一个失败。"),
+    }
+    LATE_ANSWERS {
+        "late-answers", "consistent-hashing",
+        ("Up, but late", "都在线，却很慢"),
+        ("The store answers, but often too late.", "存储有答复，但经常太迟。"),
+    }
+    MISSING_VALUE {
+        "missing-value", "quorum-replication",
+        ("Saved, and gone", "存了，又没了"),
+        ("Some reads do not find the value that was just saved.", "有些读取找不到刚刚保存的值。"),
     }
     TIMEOUTS {
         "timeouts", "load-balancing",
         ("Every third page", "每三个页面就有一个"),
         ("About every third page request times out.", "大约每三个页面请求就有一个超时。"),
     }
+    FAILED_JOBS {
+        "failed-jobs", "locks",
+        ("Jobs that give up", "半途而废的作业"),
+        ("Jobs get the lock, and then fail.", "作业拿到了锁，然后失败了。"),
+    }
     NO_ANSWERS {
         "no-answers", "raft",
         ("Five servers, no answers", "五台服务器，没有答复"),
         ("Few requests to the cluster get through.", "发给集群的请求很少能得到答复。"),
+    }
+    MAINTENANCE {
+        "maintenance", "paxos",
+        ("Maintenance night", "维护之夜"),
+        ("During maintenance, few requests get an answer in time.", "维护期间，很少有请求能及时得到答复。"),
+    }
+    STUCK_TRANSFERS {
+        "stuck-transfers", "shards",
+        ("All lights are green", "指示灯全是绿的"),
+        ("Transfers between accounts hang.", "账户之间的转账卡住了。"),
     }
 }

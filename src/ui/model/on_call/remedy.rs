@@ -77,3 +77,9 @@ pub const DRAIN: Remedy = Remedy::new(
     ("The other servers get its requests.", "它的请求改由其他服务器处理。"),
     &["request B1 drain {0}"],
 );
+
+pub const REPLACE: Remedy = Remedy::new(
+    ("Replace {0}", "更换 {0}"),
+    ("A new machine with an empty disk takes its name.", "一台磁盘为空的新机器顶替它的名字。"),
+    &["crash {0}", "wipe {0}"],
+);

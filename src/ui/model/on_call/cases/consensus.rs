@@ -1,10 +1,10 @@
 //! The cases of servers that elect a leader.
 
 use super::{USUAL, map};
-use crate::ui::model::on_call::cause::{CRASHED, DEAF, MUTE, slow};
-use crate::ui::model::on_call::remedy::{RESTART, SWITCH_OFF, Target};
+use crate::ui::model::on_call::cause::{CRASHED, DEAF, LOSSY, MUTE, ONE_WAY, slow};
+use crate::ui::model::on_call::remedy::{RESTART, Remedy, SWITCH_OFF, Target};
 use crate::ui::model::on_call::users::Good;
-use crate::ui::model::on_call::{Case, Ending, LogLine, listing};
+use crate::ui::model::on_call::{Case, Ending, LogLine, Traffic, listing};
 
 const DEAF_FOLLOWER: Ending = Ending {
     fault: "deaf",
@@ -56,5 +56,107 @@ pub static NO_ANSWERS: Case = Case {
             ..DEAF_FOLLOWER
         },
     ],
+    ..USUAL
+};
+
+const SLOW_MAJORITY: Ending = Ending {
+    fault: "slow",
+    at: "S",
+    of_leaders: None,
+    account: (
+        "Every request needs three of the five servers, and only three were running. So each had to wait for {0}, which was slow.",
+        "每个请求都需要五台服务器中的三台，而在运行的只有三台。所以每个请求都得等变慢了的 {0}。",
+    ),
+    moral: ("With two of five servers off, there is no margin left.", "五台服务器关掉两台，就没有余量了。"),
+    prevention: (
+        "Maintain one server at a time. Then a majority can do without one more.",
+        "一次只维护一台服务器。这样再少一台，也还凑得出多数。",
+    ),
+    story: "many-values",
+};
+
+pub static MAINTENANCE: Case = Case {
+    listed: &listing::MAINTENANCE,
+    settings: "edition=2 mode=multi write_every_ms=200",
+    start: &[(1, "crash S4"), (1, "crash S5")],
+    good: Good::within(300),
+    picture: map(&["S1", "S3 - S2", "- S4 - S5 -"]),
+    off: "S4 S5",
+    suspects: "S1 S2 S3",
+    faults: &[CRASHED, slow(300), ONE_WAY, LOSSY],
+    log: &[LogLine { nodes: "S", note: "prepared", words: ("I try to become leader", "我争取成为领导者") }],
+    has_roles: true,
+    remedies: &[
+        SWITCH_OFF,
+        RESTART,
+        Remedy::new(
+            ("Switch {0} back on", "重新开启 {0}"),
+            ("Its maintenance has to wait.", "它的维护只好推迟。"),
+            &["restart {0}"],
+        )
+        .on(Target::Named("S4")),
+    ],
+    looks_max: 3,
+    system: (
+        "Five servers keep one log with Paxos. Their leader answers a request once three servers have accepted it. S4 and S5 are switched off for maintenance.",
+        "五台服务器用 Paxos 维护同一份日志。三台服务器接受一个请求后，领导者才答复。S4 和 S5 因维护而关闭。",
+    ),
+    hint: (
+        "Is a server that is not heard really silent? Ask both ends of the link.",
+        "听不到一台服务器，它就真的没出声吗？问问链路的两端。",
+    ),
+    endings: &[
+        SLOW_MAJORITY,
+        Ending {
+            fault: "one-way",
+            account: (
+                "Every request needs three of the five servers, and only three were running. So it was enough that the messages from {0} to {1} were lost.",
+                "每个请求都需要五台服务器中的三台，而在运行的只有三台。所以只要从 {0} 到 {1} 的消息丢失，就足以出事。",
+            ),
+            ..SLOW_MAJORITY
+        },
+    ],
+    ..USUAL
+};
+
+pub static STUCK_TRANSFERS: Case = Case {
+    listed: &listing::STUCK_TRANSFERS,
+    // Servers that start late lose the first election, so other servers lead on other nights.
+    start: &[(1, "crash A{0}"), (1, "crash B{1}"), (2_000, "restart A{0}"), (2_000, "restart B{1}")],
+    traffic: Some(Traffic { period_ms: 1_000, requests: &["C1 transfer Ann Zoe 1", "C1 transfer Zoe Ann 1"] }),
+    good: Good::within(1_500),
+    onset_ms: 5_000,
+    picture: map(&["A1 - - - B1", "- A2 - B2 -", "A3 - - - B3"]),
+    suspects: "A1 A2 A3 B1 B2 B3",
+    suspect_links: "A1-B1 A1-B2 A1-B3 A2-B1 A2-B2 A2-B3 A3-B1 A3-B2 A3-B3",
+    faults: &[CRASHED, slow(300), ONE_WAY],
+    log: &[LogLine {
+        nodes: "",
+        note: "repeated",
+        words: ("I repeat a message to the other group", "我向另一组重发消息"),
+    }],
+    has_roles: true,
+    remedies: &[SWITCH_OFF.on(Target::Innocent), RESTART, SWITCH_OFF],
+    looks_max: 4,
+    system: (
+        "Group A keeps some accounts, and group B the others. Each group has three servers, and elects a leader. For a transfer between the groups, the two leaders must agree.",
+        "A 组保管一部分账户，B 组保管其余的。每组有三台服务器，各自选出领导者。跨组转账时，两个领导者必须达成一致。",
+    ),
+    hint: ("Which two servers must talk to each other for a transfer?", "一笔转账需要哪两台服务器互相通信？"),
+    endings: &[Ending {
+        fault: "one-way",
+        at: "",
+        of_leaders: Some(true),
+        account: (
+            "{0} and {1} led their groups, and the messages from {0} to {1} were lost. Each group still heard its own leader, so neither elected a new one.",
+            "{0} 和 {1} 是各自组的领导者，而从 {0} 到 {1} 的消息全都丢了。每组仍能听到自己的领导者，所以哪一组也没有另选。",
+        ),
+        moral: ("Every group can be healthy while the whole is stuck.", "每一组都正常，整体却可能卡住。"),
+        prevention: (
+            "So watch whole transfers, and not only whether each group has a leader.",
+            "所以要监视整笔转账，而不只是看每组有没有领导者。",
+        ),
+        story: "transfer",
+    }],
     ..USUAL
 };

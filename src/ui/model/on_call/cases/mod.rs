@@ -2,13 +2,26 @@
 
 mod consensus;
 mod services;
+mod stores;
 
 use super::Case;
 use super::listing::{self, Listed};
 use super::users::Good;
 use crate::ui::model::challenge::picture::{Picture, PlateRows};
 
-static CASES: &[&Case] = &[&services::FAILED_PAYMENTS, &services::TIMEOUTS, &consensus::NO_ANSWERS];
+static CASES: &[&Case] = &[
+    &stores::HANGING_READS,
+    &services::FAILED_PAYMENTS,
+    &services::WRONG_RESULTS,
+    &services::FAILED_ORDERS,
+    &stores::LATE_ANSWERS,
+    &stores::MISSING_VALUE,
+    &services::TIMEOUTS,
+    &services::FAILED_JOBS,
+    &consensus::NO_ANSWERS,
+    &consensus::MAINTENANCE,
+    &consensus::STUCK_TRANSFERS,
+];
 
 pub fn of(listed: &Listed) -> &'static Case {
     CASES.iter().find(|case| case.listed.id == listed.id).expect("the tests open every listed case")

@@ -62,11 +62,6 @@ fn only_lost_replies_leave_failed_payments_charged() {
 }
 
 #[test]
-fn a_health_check_cures_every_silent_server() {
-    assert!(nights(case("timeouts")).all(|night| is_prevented_by("mode=health passive=off", &night)));
-}
-
-#[test]
 fn a_deaf_follower_deposes_leaders_and_a_deaf_leader_stays() {
     for night in nights(case("no-answers")) {
         let cause = night.draw.cause;
@@ -79,5 +74,42 @@ fn a_deaf_follower_deposes_leaders_and_a_deaf_leader_stays() {
             );
             assert!(is_prevented_by("pre_vote=on", &night));
         }
+    }
+}
+
+#[test]
+fn the_preventions_that_endings_name_work() {
+    for (id, settings) in [
+        ("hanging-reads", "replicas=3"),
+        ("wrong-results", "modules=5"),
+        ("failed-orders", "mode=health check=off base_s=30"),
+        ("missing-value", "variant=none"),
+        ("timeouts", "mode=health passive=off"),
+    ] {
+        for night in nights(case(id)) {
+            assert!(is_prevented_by(settings, &night), "{id} {} {}", night.draw.seed, night.draw.cause.id());
+        }
+    }
+    let longer_leases = Case { settings: "edition=4 ttl_ms=10000 think_ms=600", ..*case("failed-jobs") };
+    assert!(nights(Box::leak(Box::new(longer_leases))).all(|night| notes(&night, "K", "expired", "") == 0));
+    let one_at_a_time = Case { start: &[(1, "crash S5")], ..*case("maintenance") };
+    for draw in Draw::all(&one_at_a_time) {
+        assert!(is_prevented_in(one_at_a_time, draw), "{} {}", draw.seed, draw.cause.id());
+    }
+}
+
+#[test]
+fn the_accounts_of_slow_servers_clocks_and_leaders_are_true() {
+    for night in nights(case("late-answers")) {
+        assert_eq!(notes(&night, "R1", "suspects", ""), 0);
+    }
+    for night in nights(case("failed-jobs")) {
+        let culprit = night.draw.cause.first;
+        for worker in ["W1", "W2", "W3"] {
+            assert_eq!(notes(&night, worker, "lost", "") > 0, ["K", worker].contains(&culprit), "{culprit} {worker}");
+        }
+    }
+    for night in nights(case("stuck-transfers")) {
+        assert_eq!(notes(&night, "", "stands", ""), 0);
     }
 }

@@ -93,9 +93,15 @@ fn own_testimony(evidence: &Evidence, node: Name) -> String {
 }
 
 /// Rule 6: two runs that look the same to a node get the same testimony from it. `None` if no two look the same.
-fn tells_only_own_knowledge(quiet: &Quiet, told: fn(&Evidence, Name) -> String) -> Option<bool> {
-    let case = quiet.onset.case;
-    let runs = Vec::from_iter(case.causes().into_iter().map(|cause| quiet.onset.fork().with(cause, 0)));
+fn tells_only_own_knowledge(night: &Night, told: fn(&Evidence, Name) -> String) -> Option<bool> {
+    let (case, quiet) = (night.run.case, &night.quiet);
+    let mut runs = Vec::from_iter(case.causes().into_iter().map(|cause| quiet.onset.fork().with(cause, 0)));
+    // No other node can have noticed a crash at the last moment.
+    for node in case.nodes() {
+        let mut run = night.run.fork();
+        run.act(&[format!("crash {node}")]);
+        runs.push(run);
+    }
     let evidence = Vec::from_iter(runs.iter().map(|run| Evidence::of(run, quiet.usual())));
     let mut holds = None;
     for node in case.nodes() {
@@ -203,7 +209,7 @@ fn the_recorded_nights_keep_all_eight_rules() {
             let name = format!("{} {} {}", case.listed.id, draw.seed, draw.cause.id());
             let mut shift = super::begin(case, draw);
             assert_eq!(broken_rule(&shift.night, &shift.inquiry.judge), None, "{name}");
-            assert_eq!(tells_only_own_knowledge(&shift.night.quiet, own_testimony), Some(true), "{name}");
+            assert_eq!(tells_only_own_knowledge(&shift.night, own_testimony), Some(true), "{name}");
             assert!(prints_every_finding(&mut shift, |_| {}), "{name}");
             for other in case.causes().into_iter().filter(|it| !culprits.contains(it)) {
                 let is_fair = || {
@@ -244,7 +250,7 @@ fn rules_5_to_8_catch_a_strange_take_a_confession_a_leak_and_a_bad_card() {
     let Shift { night, inquiry, .. } = &shift;
     assert!(!unknown_take_fits(night, &inquiry.judge, cause(shift.case(), "one-way.C1.S")));
     let tells_of_the_service = |evidence: &Evidence, _| own_testimony(evidence, "S");
-    assert_eq!(tells_only_own_knowledge(&night.quiet, tells_of_the_service), Some(false));
+    assert_eq!(tells_only_own_knowledge(night, tells_of_the_service), Some(false));
     assert!(!prints_every_finding(&mut shift, |card| card.lines.clear()));
     assert!(!prints_every_finding(&mut shift, |card| card.rows.truncate(1)));
     assert!(!prints_every_finding(&mut shift, |card| card.lines.extend(vec![String::new(); 5])));
