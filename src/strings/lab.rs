@@ -141,6 +141,9 @@ tables! {
     guide_challenge_note: "Begin with this lesson's challenge. It states a goal, offers a few buttons, and earns no marks. Let the students try it alone or in pairs, and ask one of them to say what went wrong in the system. Then begin the story.",
         "先从本课的挑战开始。挑战给出一个目标和几个按钮，不计分。让学生独自或两人一组试一试，再请一位学生说说系统哪里出了错，然后开始讲解。";
     guide_challenge: "The challenge", "本课的挑战";
+    guide_on_call_title: "Afterwards: a night on call", "讲解之后：值一晚班";
+    guide_on_call_note: "Here the fault is hidden, and the students find it by asking the nodes. It earns no marks. Each student gets a random night; add ?night=1 to the address to give everyone the same one.",
+        "这里的故障是隐藏的，学生要通过询问节点把它找出来，不计分。每位学生随机得到一晚；在地址后面加上 ?night=1，所有人就会得到同一晚。";
     guide_tasks: "Tasks, with solutions", "任务与解答";
     guide_solution: "A solution, as a run", "一种解答（可播放的运行）";
 

@@ -10,6 +10,7 @@ super::tables! {
     see_run: "See it happen →", "看看它怎样发生 →";
     story: "Story: ", "故事：";
     challenge: "Challenge: ", "挑战：";
+    case: "On call: ", "值班：";
     what_if: "What if: ", "假设分析：";
     mistake: "Misconception: ", "误解：";
     none: "Nothing was found in the lessons. Try another word, or look through the lessons below.", "各课中没有找到相关内容。可以换一个词，或浏览下面的各课。";

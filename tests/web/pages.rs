@@ -330,6 +330,9 @@ async fn a_guide_has_notes_solutions_mistakes_variants_and_sources() {
         } else {
             assert!(!["retry", "raft", "paxos"].contains(&id), "{id} has a challenge");
         }
+        if !guide.all("[data-role=on-call] a").is_empty() {
+            assert_eq!(headings.remove(1), "Afterwards: a night on call");
+        }
         let prose = Prose(crate::common::words::of(id, Lang::En));
         let title = |part: &str| prose.get(part).expect("every lesson has it").0.to_owned();
         assert_eq!(headings[0], title("teach"));

@@ -11,6 +11,7 @@ use crate::ui::browser::chunks::{self, Chunk, use_chunks};
 use crate::ui::browser::deferred::Deferred;
 use crate::ui::browser::sheet::Sheet;
 use crate::ui::browser::storage::use_other_tabs;
+use crate::ui::model::on_call::listing::ON_CALL;
 use crate::ui::model::route::{DESIGN, LessonRoute, NEXT_CHALLENGE, PRACTICE, Page, challenge_hash};
 use crate::ui::model::story_progress::StoryProgress;
 use crate::ui::site::challenge_progress;
@@ -59,7 +60,7 @@ fn Content(&Props { lang }: &Props) -> Html {
             <Sheet css={STYLE} />
             <section class="hero">
                 <h1 id="promise">{ Strings::of(lang).promise }</h1>
-                <p class="hero__more">{ strings.promise_more }</p>
+                <p class="hero__more">{ strings.promise_more }<a href={challenge_hash(ON_CALL, None)}>{ strings.on_call }</a>{ strings.no_account }</p>
                 <div class="hero__ways">
                     <a class="btn btn--primary btn--large" href={challenge_hash(NEXT_CHALLENGE, None)} data-role="challenges">
                         { if challenge_progress::progress().is_begun() { strings.continue_challenges } else { strings.start_challenges } }

@@ -82,6 +82,10 @@ export default {
     const { page } = visit;
     const alert = (hasText) => page.getByRole('alert').filter({ hasText }).waitFor();
     await alert('There is no challenge “on-call/payments”');
+    assert.ok(await visit.inView('[data-role=on-call]'), 'the list offers it on its first screen');
+    assert.equal(await page.locator('li > a[href*="/on-call/"]').count(), FIRST_NIGHTS.length);
+    await visit.follow('#/guide/raft');
+    await page.locator('[data-role=on-call] a', { hasText: 'Five servers, no answers' }).waitFor();
     for (const [hash, digest] of FIRST_NIGHTS) {
       await visit.follow(hash);
       await page.locator(`.night[data-digest="${digest}"]`).waitFor();

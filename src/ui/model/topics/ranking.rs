@@ -65,7 +65,7 @@ impl Kind {
         match self {
             Self::Symptom if query.words.len() > NAME_WORDS_MAX => 1.5,
             Self::Story => 1.2,
-            Self::Challenge | Self::WhatIf | Self::Passage => 1.0,
+            Self::Challenge | Self::Case | Self::WhatIf | Self::Passage => 1.0,
             Self::Symptom | Self::Mistake => 0.7,
             Self::Sources => 0.5,
         }

@@ -81,6 +81,15 @@ fn challenges_and_questions_of_what_if_are_found_too() {
 }
 
 #[test]
+fn an_alert_finds_its_case_of_on_call() {
+    for case in crate::ui::model::on_call::listing::LISTED {
+        let (english, chinese) = case.alert();
+        assert_first(&[(english, case.id), (chinese, case.id)]);
+    }
+    assert_first(&[("on call", "challenges/on-call/"), ("值班", "challenges/on-call/")]);
+}
+
+#[test]
 fn a_symptom_or_a_products_name_finds_a_run_with_its_answer() {
     for (query, address) in [
         ("user sees old data after saving", "lesson/consistency?"),

@@ -4,6 +4,7 @@ use crate::i18n::Lang;
 use crate::lessons::{abouts, position, stories, story_title};
 use crate::session::About;
 use crate::ui::model::challenge::{in_lang, list};
+use crate::ui::model::on_call::listing as on_call;
 use crate::ui::model::route::{LessonRoute, READ, WATCH, asked, challenge_hash, passage_anchor};
 use crate::what_if::listing::LISTED;
 
@@ -15,6 +16,8 @@ pub enum Kind {
     /// What goes wrong in users' own words. Its text is the answer.
     Symptom,
     Challenge,
+    /// A case of *On call*. Its text is the alert.
+    Case,
     WhatIf,
     /// A section of a lesson's prose.
     Passage,
@@ -71,7 +74,7 @@ impl Topic {
         Some(Self { about, kind: Kind::Symptom, address, title, text, keywords: keywords(other_words) })
     }
 
-    /// The challenges, and the questions of *What if*.
+    /// The challenges, the cases of *On call*, and the questions of *What if*.
     pub(super) fn of_page(lang: Lang) -> Vec<Self> {
         let about = |lesson| abouts()[position(lesson).expect("the page lists its own lessons")];
         let challenges = list::all().map(|challenge| Self {
@@ -83,6 +86,14 @@ impl Topic {
             text: in_lang(challenge.first.goal, lang).to_owned(),
             keywords: Vec::from(Lang::ALL.map(|lang| in_lang(challenge.known_as, lang).to_owned())),
         });
+        let cases = on_call::LISTED.iter().map(|case| Self {
+            about: about(case.lesson),
+            kind: Kind::Case,
+            address: case.hash(),
+            title: in_lang(case.title, lang).to_owned(),
+            text: in_lang(case.alert(), lang).to_owned(),
+            keywords: keywords("on call, troubleshooting, 值班, 故障排查"),
+        });
         let questions = LISTED.iter().map(|question| Self {
             about: about(question.lessons[0]),
             kind: Kind::WhatIf,
@@ -91,7 +102,7 @@ impl Topic {
             text: String::new(),
             keywords: keywords(question.keywords),
         });
-        challenges.chain(questions).collect()
+        challenges.chain(cases).chain(questions).collect()
     }
 }
 

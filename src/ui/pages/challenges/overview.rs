@@ -5,6 +5,7 @@ use crate::i18n::{Lang, say};
 use crate::ui::model::challenge::address::END;
 use crate::ui::model::challenge::progress::Progress;
 use crate::ui::model::challenge::{Challenge, in_lang, list};
+use crate::ui::model::on_call::listing::{LISTED, Listed, ON_CALL, TICKS};
 use crate::ui::model::route::challenge_hash;
 use crate::ui::site::challenge_progress::progress;
 use crate::ui::site::shell::Shell;
@@ -15,6 +16,7 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
     let progress = progress();
     let (count, next) = (list::all().count(), list::unsolved(&progress));
     let solved = list::all().filter(|it| it.is_solved(&progress)).count();
+    let on_call = lang.pick("On call: find the hidden fault", "值班：找出隐藏的故障");
     let group = |(title, challenges): &(_, &[&'static Challenge])| {
         html! {
             <section>
@@ -44,8 +46,12 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
                 } else {
                     <a class="btn btn--primary btn--large" href={challenge_hash(END, None)}>{ lang.pick("The flaws by name", "各种缺陷的名字") }{ icon(Sign::Onward) }</a>
                 }
+                <a class="btn btn--large" href={challenge_hash(ON_CALL, None)} data-role="on-call">{ on_call }</a>
             </div>
-            <div class="challenges__groups">{ for list::GROUPS.iter().map(group) }</div>
+            <div class="challenges__groups">
+                <>{ for list::GROUPS.iter().map(group) }</>
+                <section><h2>{ on_call }</h2><ol>{ for LISTED.iter().map(|it| case_row(it, &progress, lang)) }</ol></section>
+            </div>
         </Shell>
     }
 }
@@ -68,6 +74,19 @@ fn row(challenge: &'static Challenge, progress: &Progress, is_next: bool, lang: 
                         if challenge.offers_choice() { { " " }{ dots(challenge, progress, lang) } }
                     </small>
                 }
+            </a>
+        </li>
+    }
+}
+
+fn case_row(case: &Listed, progress: &Progress, lang: Lang) -> Html {
+    let ticks = case.ticks(progress);
+    html! {
+        <li data-solved={ticks.map(|_| "")}>
+            <a href={case.hash()}>
+                <b>{ case.number() }</b>
+                <span>{ in_lang(case.title, lang) }</span>
+                if let Some(ticks) = ticks { <small>{ say!(lang, "solved, {ticks} of {TICKS} ticks", "已完成，{ticks}/{TICKS} 个勾") }</small> }
             </a>
         </li>
     }

@@ -12,6 +12,8 @@ use crate::ui::browser::chunks;
 use crate::ui::browser::prose::{Prose, prose_text};
 use crate::ui::browser::site_url;
 use crate::ui::column::reading::quizzes;
+use crate::ui::model::challenge::in_lang;
+use crate::ui::model::on_call::listing::LISTED;
 use crate::ui::model::route::{LessonRoute, Page, lessons_challenge_hash};
 use crate::ui::site::tile::Tile;
 use yew::prelude::*;
@@ -55,6 +57,7 @@ pub fn Guide(props: &Props) -> Html {
             <p><a href={address(&LessonRoute::start(lesson))}>{ lab.guide_lesson }</a></p>
             { try_first(lesson, lang) }
             { part("teach") }
+            { on_call(lesson, lang) }
             { runs(lesson, prose, "task.", lab.guide_tasks, lab.guide_solution) }
             { runs(lesson, prose, "mistake.", strings.more().mistakes, strings.more().show_run) }
             <section>
@@ -78,6 +81,24 @@ fn try_first(lesson: &str, lang: Lang) -> Option<Html> {
             <p>{ lab.guide_challenge_note }</p>
             <p><a href={address}>{ lab.guide_challenge }</a></p>
         </section>
+    })
+}
+
+/// Suggests the lesson's cases of *On call*, if it has any.
+fn on_call(lesson: &str, lang: Lang) -> Option<Html> {
+    let lab = LabStrings::of(lang);
+    let cases = LISTED.iter().filter(|case| case.lesson == lesson);
+    let links = Vec::from_iter(
+        cases.map(|case| html! { <p><a href={site_url::site() + &case.hash()}>{ in_lang(case.title, lang) }</a></p> }),
+    );
+    (!links.is_empty()).then(|| {
+        html! {
+            <section data-role="on-call">
+                <h2>{ lab.guide_on_call_title }</h2>
+                <p>{ lab.guide_on_call_note }</p>
+                <>{ for links }</>
+            </section>
+        }
     })
 }
 

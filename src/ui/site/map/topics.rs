@@ -153,6 +153,7 @@ fn item(found: &Found, page_lang: Lang, text_lang: Lang) -> Html {
     let kind = match topic.kind {
         Kind::Story => strings.story,
         Kind::Challenge => strings.challenge,
+        Kind::Case => strings.case,
         Kind::WhatIf => strings.what_if,
         Kind::Mistake => strings.mistake,
         Kind::Symptom | Kind::Passage | Kind::Sources => "",
