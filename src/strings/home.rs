@@ -8,10 +8,9 @@ tables! {
     HomeStrings
 
     // The first screen
-    promise_more: "Real algorithms run in your browser. Crash a server and see what survives, or ",
-        "真正的算法就在你的浏览器里运行。让服务器崩溃，看看什么还能保住，或者";
+    promise_more: "Real algorithms run in your browser, with no account. Crash a server, lose a message, or ",
+        "真正的算法就在你的浏览器里运行，无需注册。让服务器崩溃、让消息丢失，或";
     on_call: "find a hidden fault", "找出隐藏的故障";
-    no_account: ". You need no account.", "。无需注册。";
     start_challenges: "Start the challenges", "开始挑战";
     continue_challenges: "Continue the challenges", "继续挑战";
     start: "Start lesson 1", "开始第 1 课";

@@ -60,7 +60,7 @@ fn Content(&Props { lang }: &Props) -> Html {
             <Sheet css={STYLE} />
             <section class="hero">
                 <h1 id="promise">{ Strings::of(lang).promise }</h1>
-                <p class="hero__more">{ strings.promise_more }<a href={challenge_hash(ON_CALL, None)}>{ strings.on_call }</a>{ strings.no_account }</p>
+                <p class="hero__more">{ strings.promise_more }<a href={challenge_hash(ON_CALL, None)}>{ strings.on_call }</a>{ lang.pick(".", "。") }</p>
                 <div class="hero__ways">
                     <a class="btn btn--primary btn--large" href={challenge_hash(NEXT_CHALLENGE, None)} data-role="challenges">
                         { if challenge_progress::progress().is_begun() { strings.continue_challenges } else { strings.start_challenges } }

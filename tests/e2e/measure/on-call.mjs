@@ -1,7 +1,7 @@
 // How long a night of On call keeps a slow phone waiting; a measurement, not a test: `node tests/e2e/measure/on-call.mjs`.
 // Each case is opened three times, with the processor slowed four times, and a guess is made as soon as the alert shows. The
 // times are medians: from the engine's start to the alert, from the guess to its reply, and the page's longest task from the
-// start to the end of a remedy. The targets are 1.5 s, 1.5 s and 50 ms. The browser reports no task below 50 ms.
+// start to the replay. The targets are 1.5 s, 1.5 s and 50 ms. The browser reports no task below 50 ms.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -35,10 +35,11 @@ async function play({ app, presses }) {
   const choose = async (cause) => {
     await click('[data-role=name]');
     await click(`input[value=${cause.split('.')[0]}]`);
+    await appears(`option[value="${cause}"]`);
     const place = /** @type {HTMLSelectElement} */ (document.querySelector('.night select'));
     place.value = cause;
     place.dispatchEvent(new Event('change', { bubbles: true }));
-    await pause();
+    await appears('[data-role=check]:not([aria-disabled])');
   };
   const started = await appears(app);
   const alerted = await appears('.night');
@@ -50,7 +51,7 @@ async function play({ app, presses }) {
   const replied = await appears('.night:not([data-screen=naming])');
   if (!isAmbiguous) {
     await click(`[data-role=remedy]:nth-of-type(${presses.at(-1)?.at(-1)})`);
-    await appears('[data-screen=ending]');
+    await appears('.night .stage');
   }
   await pause();
   const longest_task_ms = Math.max(0, ...tasks.filter((it) => it.startTime >= started).map((it) => it.duration));
@@ -73,7 +74,7 @@ for (const night of nights) {
   const rounds = [];
   while (rounds.length < ROUNDS) {
     const { page, context } = await new Visits(browser, site.address).visit({ ...PHONE, path, smooth: true, waits: false, watched });
-    rounds.push(await (await page.waitForFunction('globalThis.measured', null, { polling: 500 })).jsonValue());
+    rounds.push(await (await page.waitForFunction(() => Reflect.get(globalThis, 'measured'), null, { polling: 500 })).jsonValue());
     await context.close();
   }
   /** @param {string} key */

@@ -50,7 +50,7 @@ impl Card {
             let (words, times, usual) = (in_lang(line.words, lang), times(own.log[index], lang), usual.log[index]);
             lines.push(say!(
                 lang,
-                "Its log says “{words}” {times} (usually {usual}).",
+                "Its log says “{words}” {times} (usually\u{a0}{usual}).",
                 "日志里“{words}”出现了 {times}（平时 {usual} 次）。"
             ));
         }
@@ -65,7 +65,7 @@ impl Card {
             })
         };
         let row = |peer| Some(Row { peer, sent: cell(Way::Sent, peer)?, heard: cell(Way::Heard, peer)? });
-        let mut rows = Vec::from_iter(case.peers(node).into_iter().filter_map(row));
+        let mut rows = Vec::from_iter(own.exchanges.iter().filter_map(|it| row(it.peer)));
         let is_idle =
             |row: &mut Row| [&row.sent, &row.heard].iter().all(|it| it.count + it.usual == 0 && it.arrivals.is_none());
         let idle = Vec::from_iter(rows.extract_if(.., is_idle).map(|row| row.peer)).join(lang.pick(", ", "、"));
@@ -141,7 +141,7 @@ pub fn arrivals(Arrivals { sent, arrived, late_ms }: Arrivals, lang: Lang) -> St
         say!(lang, "{arrived} of {sent} arrived", "{sent} 条中到达 {arrived} 条")
     };
     match late_ms {
-        Some(ms) => say!(lang, "{count}, after {ms}\u{a0}ms", "{count}，用时 {ms}\u{a0}ms"),
+        Some(ms) => say!(lang, "{count}, but took {ms}\u{a0}ms", "{count}，但用了 {ms}\u{a0}ms"),
         None => count,
     }
 }

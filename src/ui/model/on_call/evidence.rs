@@ -5,16 +5,16 @@ use super::run::Run;
 use super::users::{self, Users};
 use super::{Case, Name};
 use crate::i18n::{Lang, Text};
-use crate::session::RunReader;
+use crate::session::{RecordHead, RunReader};
 use crate::sim::{Micros, NodeId, Power};
 use crate::ui::model::challenge::events::label;
+use core::ops::Range;
 use kit::session::Sending;
 use kit::session::export::note_values;
 
-/// Fewer messages than this may be chance, and prove nothing.
+/// Fewer messages or log lines than this may be chance, and prove nothing.
 const FEW: usize = 3;
-/// Messages that were sent this shortly before the alert are not counted, since they may still be on their way. So a node
-/// counts what it heard by the time that each message bears.
+/// What happened this shortly before the alert is not counted, since its messages may still be on their way.
 const UNDER_WAY_MS: u64 = 600;
 /// Messages are late if the median one takes this long. No case's network takes so long.
 const LATE_MS: u64 = 100;
@@ -157,20 +157,24 @@ impl Evidence {
     /// Of a run that stands at the alert. `usual` has the bars of the run without a fault.
     pub fn of(run: &Run, usual: &[u32]) -> Self {
         let (case, reader) = (run.case, RunReader::of(&run.session));
-        let since = Micros::from_ms(case.alert_ms() - case.window_ms());
-        let mut messages = reader.messages_since(since);
-        messages.retain(|it| it.sent_at < Micros::from_ms(case.alert_ms() - UNDER_WAY_MS));
+        let mut messages = reader.messages_since(Micros::from_ms(counted_ms(case).start));
+        messages.retain(|it| counted_ms(case).contains(&it.sent_at.as_ms()));
         let everyone = run.session.nodes();
+        let nodes = Vec::from_iter(case.nodes().into_iter().map(|node| (node, run.id(node))));
+        let links = case.links();
+        let records = Vec::from_iter(reader.records().rev().take_while(|it| it.at.as_ms() >= case.onset_ms));
         let mut testimonies = Vec::new();
         let mut transits = Vec::new();
-        for (node, id) in case.nodes().into_iter().map(|node| (node, run.id(node))) {
+        for &(node, id) in &nodes {
             let mut others = everyone.iter().map(|(other, ..)| *other).filter(|other| *other != id);
             let is_cut_off = others.all(|other| reader.is_cut(id, other) && reader.is_cut(other, id));
             if is_cut_off || !matches!(reader.power(id), Power::Up) {
                 continue;
             }
-            let mut testimony = own_state(run, node, id, since);
-            for (peer, other) in case.peers(node).into_iter().map(|peer| (peer, run.id(peer))) {
+            let mut testimony = own_state(run, node, id, &records);
+            for &(peer, other) in
+                nodes.iter().filter(|(peer, _)| links.contains(&(node, peer)) || links.contains(&(peer, node)))
+            {
                 let between = |from, to| messages.iter().filter(move |it| (it.from, it.to) == (from, to));
                 let sent = Vec::from_iter(between(id, other));
                 let heard = Vec::from_iter(between(other, id).filter(|it| it.handled_at.is_some()));
@@ -206,11 +210,8 @@ impl Evidence {
             Topic::Answers(node) => Finding::Is(self.testimony(node).is_some()),
             Topic::Restart(node) => Finding::Is(self.testimony(node)?.restarted_ms_ago.is_some()),
             Topic::Clock(node) => Finding::Clock(self.testimony(node)?.clock_percent.cmp(&100)),
-            Topic::Log(node, line) => Finding::Is(self.testimony(node)?.log[line] > 0),
-            Topic::Count { node, way, peer } => match self.messages(node, way, peer)?.count {
-                1..FEW => return None,
-                count => Finding::Is(count > 0),
-            },
+            Topic::Log(node, line) => has_any(self.testimony(node)?.log[line])?,
+            Topic::Count { node, way, peer } => has_any(self.messages(node, way, peer)?.count)?,
             Topic::Quote { node, way, peer } => {
                 Finding::Quote(self.messages(node, way, peer).filter(|it| it.count >= FEW)?.last_answer.clone()?)
             }
@@ -224,8 +225,17 @@ impl Evidence {
     }
 }
 
-/// A testimony without its exchanges. The log begins at `since`.
-fn own_state(run: &Run, node: Name, id: NodeId, since: Micros) -> Testimony {
+fn has_any(count: usize) -> Option<Finding> {
+    (!(1..FEW).contains(&count)).then_some(Finding::Is(count > 0))
+}
+
+/// The time that a node's counts cover. Both ends count a message by the time at which it was sent, which it bears.
+pub fn counted_ms(case: &Case) -> Range<u64> {
+    case.alert_ms() - case.window_ms()..case.alert_ms() - UNDER_WAY_MS
+}
+
+/// A testimony without its exchanges, from the records since the onset, the latest first.
+fn own_state(run: &Run, node: Name, id: NodeId, records: &[RecordHead]) -> Testimony {
     let (case, reader) = (run.case, RunReader::of(&run.session));
     let mut testimony = Testimony {
         node,
@@ -234,12 +244,13 @@ fn own_state(run: &Run, node: Name, id: NodeId, since: Micros) -> Testimony {
         log: vec![0; case.log.len()],
         exchanges: Vec::new(),
     };
-    let own = reader.records().rev().take_while(|it| it.at.as_ms() >= case.onset_ms).filter(|it| it.node == Some(id));
-    for record in own {
+    for record in records.iter().filter(|it| it.node == Some(id)) {
         let Some((note, _)) = note_values(&run.session, record.id) else { continue };
         if note == "booted" {
             testimony.restarted_ms_ago.get_or_insert(case.alert_ms() - record.at.as_ms());
-        } else if let Some(line) = case.log.iter().position(|line| line.note == note && record.at >= since) {
+        } else if let Some(line) = case.log.iter().position(|line| line.note == note)
+            && counted_ms(case).contains(&record.at.as_ms())
+        {
             testimony.log[line] += 1;
         }
     }

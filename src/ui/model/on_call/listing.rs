@@ -106,12 +106,12 @@ listed! {
     NO_ANSWERS {
         "no-answers", "raft",
         ("Five servers, no answers", "五台服务器，没有答复"),
-        ("Few requests to the cluster get through.", "发给集群的请求很少能得到答复。"),
+        ("Most requests to the cluster get no answer in time.", "发给集群的请求大多不能及时得到答复。"),
     }
     MAINTENANCE {
         "maintenance", "paxos",
         ("Maintenance night", "维护之夜"),
-        ("During maintenance, few requests get an answer in time.", "维护期间，很少有请求能及时得到答复。"),
+        ("During maintenance, most requests are late or unanswered.", "维护期间，请求大多迟到或没有答复。"),
     }
     STUCK_TRANSFERS {
         "stuck-transfers", "shards",

@@ -127,12 +127,6 @@ impl Case {
         if self.links.is_empty() { pairs(&self.nodes()) } else { listed_pairs(self.links) }
     }
 
-    /// The nodes that a node talks to, in the order of their names.
-    pub fn peers(&self, node: Name) -> Vec<Name> {
-        let links = self.links();
-        self.nodes().into_iter().filter(|it| links.contains(&(node, it)) || links.contains(&(it, node))).collect()
-    }
-
     pub fn suspects(&self) -> impl Iterator<Item = Name> + use<> {
         self.suspects.split(' ')
     }

@@ -5,7 +5,6 @@ use super::evidence::Evidence;
 use super::run::Run;
 use super::{Case, Ending, Name, users};
 use crate::i18n::Lang;
-use crate::lessons::Opening;
 use crate::sim::Micros;
 
 /// A line has a case, a seed and a cause. Addresses count a case's lines, so none is ever changed, added or removed.
@@ -49,10 +48,9 @@ pub struct Quiet {
 }
 
 impl Quiet {
-    pub fn play(case: &'static Case, seed: u64, opening: &Opening) -> Self {
-        let onset = Run::to_onset(case, seed, opening);
+    pub fn after(onset: Run) -> Self {
         let mut run = onset.unmonitored_fork();
-        run.play_until(case.alert_ms());
+        run.play_until(onset.case.alert_ms());
         Self { evidence: Evidence::of(&run, &users::bars(&run)), onset, run }
     }
 

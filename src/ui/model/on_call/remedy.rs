@@ -10,6 +10,8 @@ pub struct Remedy {
     label: Words,
     /// What it does. It does not say whether that helps.
     pub note: Words,
+    /// Why it is no cure, in words that are true of every night on which it fails.
+    pub flaw: Option<Words>,
     /// Lines of a script. One that would change nothing, such as the crash of a crashed node, is left out.
     acts: &'static [&'static str],
     target: Target,
@@ -30,11 +32,15 @@ pub enum Target {
 
 impl Remedy {
     pub const fn new(label: Words, note: Words, acts: &'static [&'static str]) -> Self {
-        Self { label, note, acts, target: Target::First }
+        Self { label, note, flaw: None, acts, target: Target::First }
     }
 
     pub const fn on(self, target: Target) -> Self {
         Self { target, ..self }
+    }
+
+    pub const fn fails(self, flaw: Words) -> Self {
+        Self { flaw: Some(flaw), ..self }
     }
 
     fn target(&self, case: &Case, cause: Cause) -> String {
@@ -83,3 +89,7 @@ pub const REPLACE: Remedy = Remedy::new(
     ("A new machine with an empty disk takes its name.", "一台磁盘为空的新机器顶替它的名字。"),
     &["crash {0}", "wipe {0}"],
 );
+
+pub const RESTART_BESIDE_CUT: Remedy = RESTART.fails(("A restart does not mend the network.", "重启修不好网络。"));
+
+pub const NOT_THE_CULPRIT: Words = ("That node was healthy.", "那个节点本来就是好的。");

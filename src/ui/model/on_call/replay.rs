@@ -3,6 +3,7 @@
 use super::cause::Cause;
 use super::run::Run;
 use crate::sim::Micros;
+use crate::ui::model::challenge::picture::{Picture, PlateRows};
 use crate::ui::model::challenge::playback::{Leg, Playback};
 
 /// The beginning of the fault is shown for this long, at twice the lesson's speed. The rest of the night is hurried.
@@ -10,6 +11,10 @@ const ONSET_REAL_MS: u64 = 8_000;
 const REST_REAL_MS: f64 = 2_500.0;
 /// Of the time that is shown slowly, one part in so many comes before the fault.
 const PARTS_OF_ONSET: u64 = 6;
+
+/// A node shows its name and its faults, but none of its facts.
+const WITHOUT_ROLES: &[PlateRows] = &[PlateRows::of("", &[])];
+const WITH_ROLES: &[PlateRows] = &[PlateRows::of("", &[]).with_role()];
 
 /// A run that stands at the alert, and its fault.
 pub struct Replay {
@@ -21,6 +26,16 @@ pub struct Replay {
 impl Replay {
     pub fn fault_at(&self) -> Micros {
         Micros::from_ms(self.run.case.onset_ms + self.cause.delay_ms(self.take))
+    }
+
+    /// The stage would call a node that is switched off crashed, so the rows from the first such node on are left out.
+    pub fn picture(&self) -> Picture {
+        let case = self.run.case;
+        let rows = case.picture.grid.iter().take_while(|row| !row.split(' ').any(|node| case.is_off(node))).count();
+        let mut picture = case.picture;
+        picture.grid = &picture.grid[..rows];
+        picture.plates = if case.has_roles { WITH_ROLES } else { WITHOUT_ROLES };
+        picture
     }
 
     pub fn playback(&self) -> Playback {

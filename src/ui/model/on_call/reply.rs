@@ -61,8 +61,8 @@ impl Reply {
         if let [cause] = causes {
             let text = say!(
                 lang,
-                "Of {possible} possible causes, only this one fits what you saw.",
-                "{possible} 种可能的原因中，只有这一种符合你看到的情况。"
+                "Of the {possible} causes on offer, only this one fits what you saw.",
+                "在可选的 {possible} 种原因中，只有这一种符合你看到的情况。"
             );
             return Self { heading: cause.statement(lang), text, ..Self::default() };
         }

@@ -66,7 +66,7 @@ fn in_window(bars: &[u32]) -> u32 {
 
 impl Users {
     fn reach(&self, percent: u32) -> bool {
-        100 * in_window(&self.good) >= percent * in_window(&self.usual)
+        100 * self.good_count() >= percent * self.usual_count()
     }
 
     pub fn raise_alert(&self) -> bool {
@@ -79,10 +79,14 @@ impl Users {
 
     /// The good answers of the last bars.
     pub fn figure(&self, lang: Lang) -> String {
-        match in_window(&self.good) {
+        match self.good_count() {
             1 => say!(lang, "1 good answer", "1 个正常答复"),
             count => say!(lang, "{count} good answers", "{count} 个正常答复"),
         }
+    }
+
+    pub fn good_count(&self) -> u32 {
+        in_window(&self.good)
     }
 
     pub fn usual_count(&self) -> u32 {

@@ -18,13 +18,10 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
     let solved = list::all().filter(|it| it.is_solved(&progress)).count();
     let on_call = lang.pick("On call: find the hidden fault", "值班：找出隐藏的故障");
     let group = |(title, challenges): &(_, &[&'static Challenge])| {
-        html! {
-            <section>
-                <h2>{ in_lang(*title, lang) }</h2>
-                <ol>{ for challenges.iter().map(|it| row(it, &progress, next.is_some_and(|next| next == *it), lang)) }</ol>
-            </section>
-        }
+        let rows = challenges.iter().map(|it| challenge_row(it, &progress, next.is_some_and(|next| next == *it), lang));
+        section(in_lang(*title, lang), rows.collect())
     };
+    let cases = section(on_call, LISTED.iter().map(|it| case_row(it, &progress, lang)).collect());
     html! {
         <Shell class="challenges">
             if let Some(warning) = warning { <p class="notice notice--bad" role="alert">{ warning }</p> }
@@ -48,48 +45,50 @@ pub fn page(warning: Option<String>, lang: Lang) -> Html {
                 }
                 <a class="btn btn--large" href={challenge_hash(ON_CALL, None)} data-role="on-call">{ on_call }</a>
             </div>
-            <div class="challenges__groups">
-                <>{ for list::GROUPS.iter().map(group) }</>
-                <section><h2>{ on_call }</h2><ol>{ for LISTED.iter().map(|it| case_row(it, &progress, lang)) }</ol></section>
-            </div>
+            <div class="challenges__groups">{ Html::from_iter(list::GROUPS.iter().map(group)) }{ cases }</div>
         </Shell>
     }
 }
 
-fn row(challenge: &'static Challenge, progress: &Progress, is_next: bool, lang: Lang) -> Html {
-    let is_solved = challenge.is_solved(progress);
+fn section(title: &'static str, rows: Html) -> Html {
+    html! { <section><h2>{ title }</h2><ol>{ rows }</ol></section> }
+}
+
+/// `score` is `None` until it is solved.
+fn row(address: String, number: usize, title: &'static str, is_next: bool, score: Option<Html>) -> Html {
     html! {
-        <li data-solved={is_solved.then_some("")}>
-            <a href={challenge_hash(&challenge.id(), None)} aria-current={is_next.then_some("step")}>
-                <b>{ list::number(challenge) }</b>
-                <span>{ in_lang(challenge.title, lang) }</span>
-                if is_solved {
-                    <small>
-                        if let Some(moves) = progress.moves(&challenge.id()) {
-                            <span class="unseen">{ lang.pick("solved in ", "已完成：") }</span>{ move_count(moves, lang) }
-                            if moves <= challenge.first.best_moves {
-                                <span role="img" aria-label={lang.pick(", the best known", "，已知最少")}>{ " ★" }</span>
-                            }
-                        }
-                        if challenge.offers_choice() { { " " }{ dots(challenge, progress, lang) } }
-                    </small>
-                }
+        <li data-solved={score.is_some().then_some("")}>
+            <a href={address} aria-current={is_next.then_some("step")}>
+                <b>{ number }</b>
+                <span>{ title }</span>
+                if let Some(score) = score { <small>{ score }</small> }
             </a>
         </li>
     }
 }
 
+fn challenge_row(challenge: &'static Challenge, progress: &Progress, is_next: bool, lang: Lang) -> Html {
+    let score = challenge.is_solved(progress).then(|| {
+        html! {
+            <>
+                if let Some(moves) = progress.moves(&challenge.id()) {
+                    <span class="unseen">{ lang.pick("solved in ", "已完成：") }</span>{ move_count(moves, lang) }
+                    if moves <= challenge.first.best_moves {
+                        <span role="img" aria-label={lang.pick(", the best known", "，已知最少")}>{ " ★" }</span>
+                    }
+                }
+                if challenge.offers_choice() { { " " }{ dots(challenge, progress, lang) } }
+            </>
+        }
+    });
+    row(challenge_hash(&challenge.id(), None), list::number(challenge), in_lang(challenge.title, lang), is_next, score)
+}
+
 fn case_row(case: &Listed, progress: &Progress, lang: Lang) -> Html {
-    let ticks = case.ticks(progress);
-    html! {
-        <li data-solved={ticks.map(|_| "")}>
-            <a href={case.hash()}>
-                <b>{ case.number() }</b>
-                <span>{ in_lang(case.title, lang) }</span>
-                if let Some(ticks) = ticks { <small>{ say!(lang, "solved, {ticks} of {TICKS} ticks", "已完成，{ticks}/{TICKS} 个勾") }</small> }
-            </a>
-        </li>
-    }
+    let score = case
+        .ticks(progress)
+        .map(|ticks| say!(lang, "solved, {ticks} of {TICKS} ticks", "已完成，{ticks}/{TICKS} 个勾").into());
+    row(case.hash(), case.number(), in_lang(case.title, lang), false, score)
 }
 
 pub fn move_count(moves: usize, lang: Lang) -> String {

@@ -358,7 +358,11 @@ fn addresses_lead_to_the_list_a_challenge_or_a_message() {
         Asked::End => "end".to_owned(),
         Asked::Challenge(challenge, links) => format!("{} {:?}", challenge.first.task, links.run),
         Asked::Unknown(id) => format!("unknown {id}"),
+        Asked::Case(case) => case.challenge_id(),
     };
+    assert_eq!(asked("#/challenges/on-call"), "on-call/hanging-reads");
+    assert_eq!(asked("#/challenges/on-call/timeouts)."), "on-call/timeouts");
+    assert_eq!(asked("#/challenges/on-call/time?night=2"), "unknown on-call/time");
     for (hash, expected) in [
         ("#/challenges", "list"),
         ("#/challenges/?lang=zh", "list"),

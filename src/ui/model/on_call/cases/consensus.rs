@@ -2,7 +2,7 @@
 
 use super::{USUAL, map};
 use crate::ui::model::on_call::cause::{CRASHED, DEAF, LOSSY, MUTE, ONE_WAY, slow};
-use crate::ui::model::on_call::remedy::{RESTART, Remedy, SWITCH_OFF, Target};
+use crate::ui::model::on_call::remedy::{NOT_THE_CULPRIT, RESTART, RESTART_BESIDE_CUT, Remedy, SWITCH_OFF, Target};
 use crate::ui::model::on_call::users::Good;
 use crate::ui::model::on_call::{Case, Ending, LogLine, Traffic, listing};
 
@@ -19,8 +19,8 @@ const DEAF_FOLLOWER: Ending = Ending {
         "比起只发不收的服务器，Raft 更经得起彻底停掉的服务器。",
     ),
     prevention: (
-        "With pre-vote, a server starts an election only once a majority has agreed.",
-        "有了预投票，服务器要先得到多数同意，才能发起选举。",
+        "With pre-vote, it would first ask whether the others would vote for it. It would hear no yes, and start no election.",
+        "有了预投票，它会先问别人愿不愿意投票给它。它听不到任何同意，也就不会发起选举。",
     ),
     story: "pre-vote",
 };
@@ -34,11 +34,11 @@ pub static NO_ANSWERS: Case = Case {
     faults: &[CRASHED, slow(120), DEAF, MUTE],
     log: &[LogLine { nodes: "S", note: "became-candidate", words: ("I start an election", "我发起选举") }],
     has_roles: true,
-    remedies: &[RESTART, SWITCH_OFF, SWITCH_OFF.on(Target::Innocent)],
+    remedies: &[RESTART_BESIDE_CUT, SWITCH_OFF, SWITCH_OFF.on(Target::Innocent).fails(NOT_THE_CULPRIT)],
     looks_max: 3,
     system: (
-        "Five servers keep one log with Raft. They elect a leader, which answers a request once most servers have stored it. A server that hears no leader starts an election.",
-        "五台服务器用 Raft 维护同一份日志。它们选出一个领导者；多数服务器存下请求后，领导者才答复。听不到领导者的服务器会发起选举。",
+        "Five servers keep one log with Raft. They elect a leader, which answers a request once most servers have stored it. A server that hears no leader starts an election, and the old leader must then step down.",
+        "五台服务器用 Raft 维护同一份日志。它们选出一个领导者；多数服务器存下请求后，领导者才答复。听不到领导者的服务器会发起选举，原来的领导者随即必须退位。",
     ),
     hint: ("Does every server answer the messages that it is sent?", "每台服务器都回应了发给它的消息吗？"),
     endings: &[
@@ -87,8 +87,8 @@ pub static MAINTENANCE: Case = Case {
     log: &[LogLine { nodes: "S", note: "prepared", words: ("I try to become leader", "我争取成为领导者") }],
     has_roles: true,
     remedies: &[
-        SWITCH_OFF,
-        RESTART,
+        SWITCH_OFF.fails(("A request needs three running servers.", "一个请求需要三台在运行的服务器。")),
+        RESTART.fails(("It comes back on the same machine and the same network.", "它回来时，机器和网络都还是原样。")),
         Remedy::new(
             ("Switch {0} back on", "重新开启 {0}"),
             ("Its maintenance has to wait.", "它的维护只好推迟。"),
@@ -136,7 +136,7 @@ pub static STUCK_TRANSFERS: Case = Case {
         words: ("I repeat a message to the other group", "我向另一组重发消息"),
     }],
     has_roles: true,
-    remedies: &[SWITCH_OFF.on(Target::Innocent), RESTART, SWITCH_OFF],
+    remedies: &[SWITCH_OFF.on(Target::Innocent).fails(NOT_THE_CULPRIT), RESTART_BESIDE_CUT, SWITCH_OFF],
     looks_max: 4,
     system: (
         "Group A keeps some accounts, and group B the others. Each group has three servers, and elects a leader. For a transfer between the groups, the two leaders must agree.",

@@ -7,7 +7,10 @@ mod stores;
 use super::Case;
 use super::listing::{self, Listed};
 use super::users::Good;
-use crate::ui::model::challenge::picture::{Picture, PlateRows};
+use crate::ui::model::challenge::picture::Picture;
+
+/// Three fit side by side on a phone.
+const NODE_WIDTH_PX: f64 = 112.0;
 
 static CASES: &[&Case] = &[
     &stores::HANGING_READS,
@@ -27,10 +30,8 @@ pub fn of(listed: &Listed) -> &'static Case {
     CASES.iter().find(|case| case.listed.id == listed.id).expect("the tests open every listed case")
 }
 
-/// In the replay, a node shows its name, its role and its faults.
 const fn map(grid: &'static [&'static str]) -> Picture {
-    const PLATES: &[PlateRows] = &[PlateRows::of("", &[]).with_role()];
-    Picture::new(grid, 112.0, PLATES)
+    Picture::new(grid, NODE_WIDTH_PX, &[])
 }
 
 /// What a case has unless it says otherwise.

@@ -4,7 +4,9 @@ use super::{USUAL, map};
 use crate::ui::model::on_call::cause::{
     CRASHED, CUT_OFF, ERRORS, FAST_CLOCK, FROZEN, ONE_WAY, ONE_WRONG, SLOW_CLOCK, TWO_WRONG, slow,
 };
-use crate::ui::model::on_call::remedy::{DRAIN, RESTART, Remedy, SWITCH_OFF, Target};
+use crate::ui::model::on_call::remedy::{
+    DRAIN, NOT_THE_CULPRIT, RESTART, RESTART_BESIDE_CUT, Remedy, SWITCH_OFF, Target,
+};
 use crate::ui::model::on_call::users::Good;
 use crate::ui::model::on_call::{Case, Ending, LogLine, Traffic, listing};
 
@@ -18,8 +20,8 @@ const LOST_REQUESTS: Ending = Ending {
     ),
     moral: ("A client cannot tell a lost request from a lost reply.", "客户端分不清丢的是请求还是答复。"),
     prevention: (
-        "So give each payment a key, which lets the client send it again without being charged twice.",
-        "所以要给每笔付款一个键，这样客户端可以重发，而不会被扣两次款。",
+        "So each payment carries a unique number, its key. The service charges it only once, however often it is sent.",
+        "所以每笔付款都带着一个唯一的编号，叫作键。无论重发多少次，服务都只扣一次款。",
     ),
     story: "lost",
 };
@@ -33,8 +35,8 @@ pub static FAILED_PAYMENTS: Case = Case {
     faults: &[CRASHED, slow(300), ONE_WAY],
     log: &[LogLine { nodes: "C", note: "timed-out", words: ("no reply in time", "没有及时收到答复") }],
     remedies: &[
-        RESTART,
-        RESTART.on(Target::Second),
+        RESTART_BESIDE_CUT,
+        RESTART_BESIDE_CUT.on(Target::Second),
         Remedy::new(
             ("Reroute the link {0}", "给链路 {0} 换一条路由"),
             ("Its messages take another way through the network.", "它的消息改走网络里的另一条路。"),
@@ -77,7 +79,11 @@ pub static WRONG_RESULTS: Case = Case {
     suspects: "M1 M2 M3",
     faults: &[CRASHED, ONE_WRONG, TWO_WRONG],
     has_quotes: true,
-    remedies: &[REPLACE_MODULE.on(Target::Innocent), REPLACE_MODULE, SWITCH_OFF],
+    remedies: &[
+        REPLACE_MODULE.on(Target::Innocent).fails(NOT_THE_CULPRIT),
+        REPLACE_MODULE,
+        SWITCH_OFF.fails(("One right module cannot make a majority.", "一个正确的模块凑不成多数。")),
+    ],
     looks_max: 1,
     system: (
         "The client, C, keeps asking three modules for 7 × 7. They send their answers to a voter, V, which gives the client the answer of the majority.",
@@ -143,7 +149,13 @@ pub static FAILED_ORDERS: Case = Case {
     suspect_links: "S1-D S2-D S3-D",
     faults: &[CRASHED, ERRORS, ONE_WAY],
     has_quotes: true,
-    remedies: &[RESTART.on(Target::Named("D")), DRAIN.on(Target::Suspect), RESTART.on(Target::Suspect)],
+    remedies: &[
+        RESTART.on(Target::Named("D")).fails(NOT_THE_CULPRIT),
+        DRAIN.on(Target::Suspect),
+        RESTART
+            .on(Target::Suspect)
+            .fails(("It comes back with the same program and the same network.", "它回来时，程序和网络都还是原样。")),
+    ],
     looks_max: 2,
     system: (
         "A balancer, B1, hands orders to three servers in turn. For each order, the server sends a query to the database, D, and waits for its reply.",
@@ -196,7 +208,7 @@ pub static TIMEOUTS: Case = Case {
     links: "B1-S1 B1-S2 B1-S3",
     suspects: "S1 S2 S3",
     faults: &[CRASHED, FROZEN, CUT_OFF, slow(300)],
-    remedies: &[RESTART, DRAIN],
+    remedies: &[RESTART_BESIDE_CUT, DRAIN],
     looks_max: 1,
     system: (
         "A balancer, B1, hands page requests to three servers in turn. It gives up on a request after one second. It does not check the servers' health.",
@@ -261,8 +273,8 @@ pub static FAILED_JOBS: Case = Case {
         LogLine { nodes: "W", note: "lost", words: ("K says my lease has ended", "K 说我的租约已结束") },
     ],
     remedies: &[
-        RESTART,
-        RESTART.on(Target::Named("S")),
+        RESTART.fails(("A restart does not change the speed of its clock.", "重启改变不了时钟的快慢。")),
+        RESTART.on(Target::Named("S")).fails(NOT_THE_CULPRIT),
         Remedy::new(
             ("Correct the clock of {0}", "校正 {0} 的时钟"),
             ("It then runs at the right speed.", "之后它的快慢就正常了。"),

@@ -34,7 +34,14 @@ pub static HANGING_READS: Case = Case {
     links: ROUTER_LINKS,
     suspects: "S1 S2 S3 S4",
     faults: &[CRASHED],
-    remedies: &[REPLACE, LEAVE, RESTART],
+    remedies: &[
+        REPLACE.fails(("The only copy of its keys was on the old disk.", "它那些键的唯一副本在旧磁盘上。")),
+        LEAVE.fails((
+            "Its keys cannot move while the only server that has them is down.",
+            "唯一存有这些键的服务器停着，键就搬不走。",
+        )),
+        RESTART,
+    ],
     looks_max: 1,
     system: (
         "A router, R1, passes each read to the one server that stores its key. There are no other copies. The client waits for each read before it sends the next.",
@@ -71,14 +78,15 @@ pub static LATE_ANSWERS: Case = Case {
     faults: &[CRASHED, slow(150), LOSSY],
     log: &[LogLine { nodes: "R", note: "fails-over", words: ("I try another server", "我改试另一台服务器") }],
     remedies: &[
-        RESTART,
+        RESTART.fails(("The machine is as slow as before.", "机器还是一样慢。")),
         LEAVE,
         Remedy::new(
             ("Add a server, {0}", "增加一台服务器 {0}"),
             ("It takes over some keys from the others.", "它从其他服务器接手一部分键。"),
             &["request R1 join {0}"],
         )
-        .on(Target::Named("S5")),
+        .on(Target::Named("S5"))
+        .fails(("Many keys still have a copy on the slow server.", "很多键仍有一份副本在那台慢的服务器上。")),
     ],
     looks_max: 4,
     system: (
@@ -131,8 +139,8 @@ pub static MISSING_VALUE: Case = Case {
     faults: &[RESTARTED, WIPED, ONE_WAY],
     has_quotes: true,
     remedies: &[
-        RESTART,
-        REPLACE,
+        RESTART.fails(("Its disk is still empty.", "它的磁盘还是空的。")),
+        REPLACE.fails(("The new disk is empty too.", "新磁盘也是空的。")),
         Remedy::new(
             ("Write the 7 again", "再写一次 7"),
             ("The write is sent to all three servers.", "这次写入会发给全部三台服务器。"),

@@ -1,4 +1,4 @@
-//! What an ending says is true of every night that has it.
+//! What an alert or an ending says is true of every night that has it.
 
 use super::{all_cases, case, quiet};
 use crate::i18n::Lang;
@@ -111,5 +111,20 @@ fn the_accounts_of_slow_servers_clocks_and_leaders_are_true() {
     }
     for night in nights(case("stuck-transfers")) {
         assert_eq!(notes(&night, "", "stands", ""), 0);
+    }
+}
+
+#[test]
+fn an_alert_that_names_a_share_is_true_of_every_night() {
+    for (id, served_percent) in [
+        ("wrong-results", 0..1),
+        ("failed-orders", 58..75),
+        ("timeouts", 58..75),
+        ("no-answers", 0..50),
+        ("maintenance", 0..50),
+    ] {
+        for users in nights(case(id)).map(|night| night.evidence().users) {
+            assert!(served_percent.contains(&(100 * users.good_count() / users.usual_count())), "{id} {users:?}");
+        }
     }
 }

@@ -10,6 +10,7 @@ use super::inquiry::Verdict;
 use super::listing::LISTED;
 use super::night::{Draw, Night, Quiet};
 use super::reply::Reply;
+use super::run::Run;
 use super::shift::{Panel, Press, Shift};
 use super::{Case, cases};
 use crate::i18n::Lang;
@@ -28,7 +29,7 @@ fn cause(case: &Case, id: &str) -> Cause {
 }
 
 fn quiet(case: &'static Case, seed: u64) -> Quiet {
-    Quiet::play(case, seed, find(case.listed.lesson).unwrap().opening)
+    Quiet::after(Run::to_onset(case, seed, find(case.listed.lesson).unwrap().opening))
 }
 
 fn begin(case: &'static Case, draw: Draw) -> Shift {
@@ -85,7 +86,7 @@ fn a_right_guess_wins_nothing_until_the_evidence_rules_out_its_rivals() {
     assert!(reply(&shift).contains("You saw: From C2 to S, all arrived."), "{}", reply(&shift));
     assert!(reply(&shift).contains("With your guess: From C2 to S, 0 of "), "{}", reply(&shift));
     press(&mut shift, "one-way.C2.S,one-way.S.C2");
-    assert!(reply(&shift).contains("Of 8 possible causes, only this one fits"));
+    assert!(reply(&shift).contains("Of the 8 causes on offer, only this one fits"));
     press(&mut shift, "remedy-1");
     assert!(shift.score().is_none());
     press(&mut shift, "remedy-3");

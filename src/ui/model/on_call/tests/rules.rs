@@ -211,6 +211,12 @@ fn the_recorded_nights_keep_all_eight_rules() {
             assert_eq!(broken_rule(&shift.night, &shift.inquiry.judge), None, "{name}");
             assert_eq!(tells_only_own_knowledge(&shift.night, own_testimony), Some(true), "{name}");
             assert!(prints_every_finding(&mut shift, |_| {}), "{name}");
+            let cures = curing_remedies(&shift.night, &shift.inquiry.fitting());
+            let mut remedies = case.remedies.iter().enumerate();
+            assert!(
+                remedies.all(|(index, it)| cures.contains(&index) || it.flaw.is_some()),
+                "{name}: say why it fails"
+            );
             for other in case.causes().into_iter().filter(|it| !culprits.contains(it)) {
                 let is_fair = || {
                     let night = Night::play(quiet(case, draw.seed), Draw { cause: other, ..draw });

@@ -12,6 +12,7 @@ use crate::ui::model::on_call::address::{self, Address, Damage};
 use crate::ui::model::on_call::cause::{Cause, Fault};
 use crate::ui::model::on_call::night::{Draw, Night, Quiet};
 use crate::ui::model::on_call::replay::Replay;
+use crate::ui::model::on_call::run::Run;
 use crate::ui::model::on_call::shift::{Panel, Press, Shift};
 use crate::ui::site::challenge_progress::record;
 use gloo_timers::callback::Timeout;
@@ -52,6 +53,8 @@ pub enum Command {
 pub enum Msg {
     Opened(Box<Shift>),
     Work,
+    /// The night itself, and the link of its run.
+    Revealed(Rc<Replay>, Option<String>),
     Command(Command),
 }
 
@@ -71,6 +74,7 @@ pub struct Controller {
     pub hint: Option<Hint>,
     pub next_hint: Hint,
     pub replay: Option<Rc<Replay>>,
+    pub link: Option<String>,
     pub damage: Option<Damage>,
     pub is_unstored: bool,
     /// While the presses of the address are repeated. Anybody may have made those, so they solve nothing.
@@ -89,16 +93,7 @@ impl Component for Controller {
         let Address { night, presses, damage } = Address::parse(&site_url::asked(), case);
         let night = night.unwrap_or_else(|| 1 + (js_sys::Math::random() * Draw::all(case).len() as f64) as u32);
         site_url::replace(&address::hash(case, night, &presses));
-        ctx.link().send_future(async move {
-            let draw = Draw::of_night(case, night);
-            next_task().await;
-            let quiet = Quiet::play(case, draw.seed, opening);
-            next_task().await;
-            let mut shift = Shift::begin(Night::play(quiet, draw));
-            presses.into_iter().for_each(|press| shift.press(press));
-            next_task().await;
-            Msg::Opened(Box::new(shift))
-        });
+        ctx.link().send_future(open(case, Draw::of_night(case, night), opening, presses));
         Self {
             night,
             shift: None,
@@ -107,6 +102,7 @@ impl Component for Controller {
             hint: None,
             next_hint: Hint::Question,
             replay: None,
+            link: None,
             damage,
             is_unstored: false,
             is_restoring: false,
@@ -122,7 +118,8 @@ impl Component for Controller {
                 self.is_restoring = shift.is_busy();
                 self.shift = Some(shift);
             }
-            Msg::Work => has_changed = self.work(),
+            Msg::Work => has_changed = self.work(ctx),
+            Msg::Revealed(replay, link) => (self.replay, self.link) = (Some(replay), link),
             Msg::Command(command) => self.carry_out(command, ctx.props().case),
         }
         let Some(shift) = &self.shift else { return has_changed };
@@ -145,16 +142,36 @@ impl Component for Controller {
     }
 }
 
+/// Each stretch of a run gets a browser task of its own.
+async fn open(case: &'static Case, draw: Draw, opening: &Opening, presses: Vec<Press>) -> Msg {
+    next_task().await;
+    let onset = Run::to_onset(case, draw.seed, opening);
+    next_task().await;
+    let quiet = Quiet::after(onset);
+    next_task().await;
+    let mut shift = Shift::begin(Night::play(quiet, draw));
+    presses.into_iter().for_each(|press| shift.press(press));
+    next_task().await;
+    Msg::Opened(Box::new(shift))
+}
+
+/// The ending's text, its link and its stage each get a task too.
+async fn reveal(replay: Replay) -> Msg {
+    next_task().await;
+    let link = replay.link();
+    next_task().await;
+    Msg::Revealed(Rc::new(replay), link)
+}
+
 impl Controller {
     fn shows_bars_one_by_one(&self) -> bool {
         !self.is_restoring && self.shift.as_ref().is_some_and(|shift| shift.is_testing_remedy()) && !reduced_motion()
     }
 
     /// Returns whether the page has changed.
-    fn work(&mut self) -> bool {
+    fn work(&mut self, ctx: &Context<Self>) -> bool {
         let Some(shift) = &mut self.shift else { return false };
-        let was_ready = shift.inquiry.judge.is_ready();
-        if !was_ready {
+        if !shift.inquiry.judge.is_ready() {
             let slice = Slice::of(SLICE_MS);
             while !shift.inquiry.judge.is_ready() && !slice.is_over() {
                 shift.work();
@@ -165,10 +182,10 @@ impl Controller {
         shift.work();
         if let Some(score) = shift.score() {
             let Night { run, draw, .. } = &shift.night;
-            self.replay = Some(Rc::new(Replay { run: run.fork(), cause: draw.cause, take: draw.take() }));
+            ctx.link().send_future(reveal(Replay { run: run.fork(), cause: draw.cause, take: draw.take() }));
             self.is_unstored = !self.is_restoring && !record(&shift.case().listed.challenge_id(), score.ticks_missed());
         }
-        if !self.is_restoring && (!is_remedy || self.replay.is_some()) {
+        if !self.is_restoring && (!is_remedy || shift.score().is_some()) {
             self.focus = Some(HEADING);
         }
         self.is_restoring &= shift.is_busy();

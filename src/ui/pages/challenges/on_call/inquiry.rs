@@ -6,8 +6,9 @@ use super::users::bars;
 use super::view::{Screen, command_button};
 use crate::i18n::{Lang, say};
 use crate::ui::model::challenge::in_lang;
-use crate::ui::model::on_call::card::{Card, Cell, Row};
+use crate::ui::model::on_call::card::{Card, Cell, Row, seconds};
 use crate::ui::model::on_call::cause::Fault;
+use crate::ui::model::on_call::evidence::counted_ms;
 use crate::ui::model::on_call::inquiry::Verdict;
 use crate::ui::model::on_call::reply::{Reply, Side, advice};
 use crate::ui::model::on_call::shift::{Panel, Press, Shift};
@@ -72,16 +73,17 @@ impl Controller {
 
     fn goal(&self, shift: &Shift, ctx: &Context<Self>) -> Html {
         let (lang, inquiry) = (ctx.props().prefs.lang(), &shift.inquiry);
+        let aim = inquiry.case.looks_max;
         let goal = match inquiry.asked.len() {
             0 => say!(
                 lang,
-                "Find the cause. Press a node on the map to ask what it saw.",
-                "找出原因。点击图上的节点，问它看到了什么。"
+                "Find the cause. Press a node to ask what it saw. Aim to ask at most {aim}.",
+                "找出原因。点击节点，问它看到了什么。争取最多问 {aim} 个。"
             ),
             count => say!(
                 lang,
-                "Find the cause, and ask few nodes. Asked: {count}.",
-                "找出原因，问的节点越少越好。已问 {count} 个。"
+                "Find the cause. Nodes asked: {count}. The aim is at most {aim}.",
+                "找出原因。已问 {count} 个节点，争取不超过 {aim} 个。"
             ),
         };
         let hint = self.hint.map(|hint| match hint {
@@ -135,6 +137,7 @@ impl Controller {
                         <>{ for options }</>
                     </select>
                 </label>
+                <p class="challenge__score">{ lang.pick("If several causes fit, name any one of them.", "如果有几种原因都符合，任选一种即可。") }</p>
             </>
         }
     }
@@ -169,6 +172,7 @@ impl Controller {
 
 fn alert(case: &Case, lang: Lang) -> Html {
     let faults = Vec::from_iter(case.faults.iter().map(|it| in_lang(it.name, lang).to_lowercase()));
+    let span = seconds(case.bar_ms);
     let (last, others) = faults.split_last().expect("every case has a fault");
     let others = others.join(lang.pick(", ", "、"));
     let faults = if others.is_empty() { last.clone() } else { say!(lang, "{others} or {last}", "{others}或{last}") };
@@ -181,6 +185,7 @@ fn alert(case: &Case, lang: Lang) -> Html {
                 { say!(lang, "One thing has gone wrong: {faults}.", "只有一处出了问题：{faults}。") }
                 if case.has_roles { { lang.pick(" The roles on the map are from before that.", "图上的角色是出问题之前的。") } }
             </p>
+            <p class="challenge__score">{ say!(lang, "Each bar is {span}. It is all green if users are served as usual.", "每根柱子代表 {span}；全绿表示用户和平时一样得到答复。") }</p>
         </>
     }
 }
@@ -189,12 +194,20 @@ fn alert(case: &Case, lang: Lang) -> Html {
 fn card(shift: &Shift, node: Name, lang: Lang) -> (Html, String) {
     let Some(card) = Card::of(&shift.inquiry, &shift.night.quiet.evidence, node, lang) else {
         let title = say!(lang, "{node} does not answer", "{node} 没有回答");
-        let text =
-            lang.pick("You cannot reach it, so it tells you nothing.", "你联系不上它，所以从它那里什么也问不到。");
+        let text = lang.pick("You cannot reach it. That is evidence too.", "你联系不上它。这本身也是线索。");
         return (html! { <>{ heading(&title) }<p>{ text }</p></> }, title);
     };
-    let title = say!(lang, "What {node} saw", "{node} 看到的情况");
-    let most = card.rows.iter().map(|row| row.sent.count.max(row.heard.count)).max().unwrap_or(0).max(1);
+    let counted = counted_ms(shift.case());
+    let span = seconds(counted.end - counted.start);
+    let title = say!(lang, "What {node} saw in {span}", "{node} 在 {span} 里看到的");
+    let most = card
+        .rows
+        .iter()
+        .flat_map(|row| [&row.sent, &row.heard])
+        .map(|it| it.count.max(it.usual))
+        .max()
+        .unwrap_or(0)
+        .max(1);
     let cell = |Cell { count, usual, quote, arrivals }: &Cell| {
         html! {
             <td ~style={format!("--share:{}%", 100 * count / most)}>
@@ -217,6 +230,9 @@ fn card(shift: &Shift, node: Name, lang: Lang) -> (Html, String) {
                 <tbody>{ for card.rows.iter().map(row) }</tbody>
             </table>
             if let Some(idle) = &card.idle { <p class="challenge__score">{ idle }</p> }
+            if card.rows.iter().any(|row| !shift.inquiry.asked.contains(&row.peer)) {
+                <p class="challenge__score">{ lang.pick("Ask the other end too, and you learn what arrived, and how fast.", "再问问另一端，就能知道到达了多少、用了多久。") }</p>
+            }
         </>
     };
     (text, say!(lang, "{title}: {}", "{title}：{}", card.spoken(lang)))

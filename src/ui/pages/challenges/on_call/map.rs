@@ -23,7 +23,7 @@ pub fn map(shift: &Shift, ctx: &Context<Controller>) -> Html {
     let wire = |Wire { ends: [a, b], is_known }: &Wire| {
         html! { <line x1={percent(a.x)} y1={percent(a.y)} x2={percent(b.x)} y2={percent(b.y)} data-known={is_known.then_some("")} /> }
     };
-    // The cards of both ends say the same, so a screen reader skips these.
+    // Before the proof, these would name the cause for her. The cards have said the same, so a screen reader skips them.
     let mark = |Mark { at, is_loss, direction, words }: &Mark| {
         html! {
             <span class="night__mark" ~style={position(*at)} data-loss={is_loss.then_some("")} aria-hidden="true">
@@ -35,7 +35,7 @@ pub fn map(shift: &Shift, ctx: &Context<Controller>) -> Html {
         <div class="night__map" role="group" aria-label={lang.pick("The map", "节点图")} translate="no">
             <svg class="night__wires" aria-hidden="true">{ for wires.iter().map(wire) }</svg>
             <>{ for nodes.iter().map(|it| node(it, shift, ctx)) }</>
-            <>{ for marks.iter().map(mark) }</>
+            if shift.recovery.is_some() { <>{ for marks.iter().map(mark) }</> }
         </div>
     }
 }

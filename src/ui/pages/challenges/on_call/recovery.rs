@@ -37,11 +37,12 @@ impl Controller {
         let reply = Reply::proved(&causes, &shift.inquiry, lang);
         let card = |(index, remedy): (usize, &Remedy)| {
             let applied = recovery.applied.iter().find(|it| it.remedy == index);
+            let flaw = remedy.flaw.filter(|_| applied.is_some_and(|it| it.cured.is_some()));
             let face = html! {
                 <>
                     <b>{ remedy.label(case, causes[0], lang) }</b>{ " " }
                     if let Some(applied) = applied { <small data-failed={applied.cured.is_some().then_some("")}>{ result(applied, recovery, lang) }{ " " }</small> }
-                    <span>{ in_lang(remedy.note, lang) }</span>
+                    <span>{ in_lang(flaw.unwrap_or(remedy.note), lang) }</span>
                 </>
             };
             command_button(
@@ -55,8 +56,8 @@ impl Controller {
         let failed = recovery.applied.last().filter(|it| it.cured.is_some());
         let question = if failed.is_some() {
             lang.pick(
-                "Choose another remedy. It acts on the system as it is now, unless you first take yours back.",
-                "换一个对策。它作用于系统现在的状态，除非你先撤回已用的对策。",
+                "Try another remedy. What you did stays in effect, unless you take it back.",
+                "再试一个对策。已经做过的仍然有效，除非你把它撤回。",
             )
         } else {
             lang.pick("How do you get the users their answers again?", "怎样让用户重新得到答复？")
@@ -76,7 +77,9 @@ impl Controller {
             failed.map(|_| Command::Press(Press::Undo)),
             ctx,
         );
-        let spoken = recovery.applied.last().map_or_else(|| reply.spoken(lang), |it| result(it, recovery, lang));
+        let flaw = failed.and_then(|it| case.remedies[it.remedy].flaw).map_or("", |flaw| in_lang(flaw, lang));
+        let outcome = |it| say!(lang, "{}. {flaw}", "{}。{flaw}", result(it, recovery, lang));
+        let spoken = recovery.applied.last().map_or_else(|| reply.spoken(lang), outcome);
         Screen { name: "remedies", text, buttons: button_row(Html::default(), undo), spoken }
     }
 
@@ -88,17 +91,17 @@ impl Controller {
             recovery.applied.last().map(|it| case.remedies[it.remedy].label(case, cause, lang)).unwrap_or_default();
         let cure = say!(lang, "After “{remedy}”, the users are served again.", "“{remedy}”之后，用户又得到答复了。");
         let lesson = LessonRoute::start(case.listed.lesson);
-        let run = self.replay.as_ref().and_then(|replay| replay.link());
+        let run = self.link.clone();
         let text = html! {
             <>
                 { won(title) }
                 <p class="challenge__score">{ &cure }</p>
                 <p>{ &account }</p>
                 <p><b>{ in_lang(ending.moral, lang) }</b>{ lang.pick(" ", "") }{ in_lang(ending.prevention, lang) }</p>
-                { ticks(score, lang) }
+                { ticks(score, recovery, lang) }
                 <ul class="challenge__links">
                     <li><a href={lesson.story_hash(ending.story)} data-role="story">{ lang.pick("The story that teaches this", "讲解这一点的故事") }</a></li>
-                    if run.is_some() { <li><a href={LessonRoute { run, ..lesson }.hash()}>{ lang.pick("Open this night in the lesson", "在这一课中打开这一晚") }</a></li> }
+                    if run.is_some() { <li><a href={LessonRoute { run, ..lesson }.hash()}>{ lang.pick("Step through this run", "逐步查看这次运行") }</a></li> }
                     <li><CopyButton label={lang.pick("Copy a link to dare a friend", "复制链接，向朋友发起挑战")} text={site_url::site() + &address::hash(case, self.night, &[])} {lang} /></li>
                 </ul>
             </>
@@ -120,7 +123,7 @@ impl Controller {
     }
 }
 
-fn ticks(score: &Score, lang: Lang) -> Html {
+fn ticks(score: &Score, recovery: &Recovery, lang: Lang) -> Html {
     let Score { looks, looks_max, mistakes, has_failed_remedy } = *score;
     let lines = [
         say!(
@@ -129,7 +132,13 @@ fn ticks(score: &Score, lang: Lang) -> Html {
             "问了 {looks} 个节点。目标是不超过 {looks_max} 个。"
         ),
         say!(lang, "Wrong guesses: {mistakes}.", "猜错 {mistakes} 次。"),
-        if has_failed_remedy {
+        if has_failed_remedy && recovery.branches.len() > 1 {
+            say!(
+                lang,
+                "Your first remedy did not cure every cause that fitted.",
+                "你的第一个对策没能治好每一种符合的原因。"
+            )
+        } else if has_failed_remedy {
             say!(lang, "Your first remedy did not work.", "你的第一个对策没有奏效。")
         } else {
             say!(lang, "Your first remedy worked.", "你的第一个对策就奏效了。")

@@ -4,7 +4,9 @@ use super::super::controller::LINGER;
 use super::super::view::{REFERENCE_SIZE, button};
 use crate::i18n::{Lang, say};
 use crate::session::Session;
+use crate::sim::Micros;
 use crate::ui::browser::animation::{FRAME_MS_MAX, Frames, reduced_motion};
+use crate::ui::model::challenge::names::PlainNames;
 use crate::ui::model::challenge::playback::Playback;
 use crate::ui::model::challenge::program::Program;
 use crate::ui::model::on_call::card::seconds;
@@ -93,14 +95,15 @@ impl Component for ReplayStage {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let Props { replay, lang } = ctx.props();
         let (lang, now) = (*lang, self.shown(replay).status().now);
-        let (at, fault) = (seconds(now.as_ms()), replay.cause.statement(lang));
+        let names = PlainNames::of(&replay.run.session, &replay.picture(), lang);
+        let (at, fault) = (seconds(now.as_ms()), names.apply(&replay.cause.statement(lang)));
         let has_begun = now >= replay.fault_at();
         let state = if has_begun { fault } else { say!(lang, "All is still well", "还一切正常") };
         let label = if self.is_playing { lang.pick("Pause", "暂停") } else { lang.pick("Play", "播放") };
         html! {
             <>
                 <p class="night__replay" data-role="replay" data-playing={self.is_playing.to_string()}>
-                    <span>{ say!(lang, "Replay, {at}", "重放，{at}") }</span>
+                    <span>{ say!(lang, "Replay without a remedy, {at}", "未施对策的重放，{at}") }</span>
                     <b data-alert={has_begun.then_some("")}>{ state }</b>
                     { button("play", "btn btn--link", label.into(), Some(ctx.link().callback(|_| Msg::PlayOrPause))) }
                 </p>
@@ -134,8 +137,10 @@ impl ReplayStage {
     }
 
     fn draw(&mut self, Props { replay, lang }: &Props) {
-        let (picture, run) = (&replay.run.case.picture, self.shown(replay));
-        let (drawing, now) = (picture.draw(run, &Program::none(picture), LINGER, *lang), run.status().now);
+        let run = self.shown(replay);
+        let linger = if self.is_playing { LINGER } else { Micros::ZERO };
+        let drawing = replay.picture().draw(run, &Program::none(&replay.run.case.picture), linger, *lang);
+        let now = run.status().now;
         let is_marked = |id| now >= replay.fault_at() && replay.cause.places().any(|place| replay.run.id(place) == id);
         let nodes = drawing.staging.scene.nodes.iter().zip(&drawing.nodes);
         self.named.nodes = nodes.filter(|(_, id)| is_marked(**id)).map(|(node, _)| node.id).collect();

@@ -13,12 +13,16 @@ pub fn users(shift: &Shift, lang: Lang) -> Html {
     let case = shift.case();
     let line = |users: &Users, applied: &[Applied], cause: Option<String>| {
         let (usual, window) = (users.usual_count(), seconds(case.window_ms()));
+        let (figure, remark) = match cause {
+            Some(cause) => (say!(lang, "{} of {usual} answers", "{}/{usual} 个答复", users.good_count()), cause),
+            None => (
+                users.figure(lang),
+                say!(lang, "in {window}; {usual} without a fault", "最近 {window}；无故障时 {usual} 个"),
+            ),
+        };
         html! {
             <div data-role="users" data-alert={(!users.have_recovered()).then_some("")}>
-                <p>
-                    <b>{ users.figure(lang) }</b>{ " " }
-                    <small>{ cause.unwrap_or_else(|| say!(lang, "in the last {window}, usually {usual}", "最近 {window}；平时 {usual} 个")) }</small>
-                </p>
+                <p><b>{ figure }</b>{ " " }<small>{ remark }</small></p>
                 { bars(case, users, applied, lang) }
             </div>
         }
