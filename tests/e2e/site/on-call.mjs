@@ -71,7 +71,7 @@ export default {
     await page.locator('[data-role=alike]').press('Enter');
     await screen(page, 'remedies');
     await press('Tab', 'Enter');
-    await page.getByText('3 种中治好 2 种').first().waitFor();
+    await page.getByText('对 2/3 种有效').first().waitFor();
     assert.deepEqual(await findings(page), []);
     await press('Tab', 'Enter');
     await page.locator('h1:focus', { hasText: '可以回去睡了' }).waitFor();

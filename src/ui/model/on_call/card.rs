@@ -50,7 +50,7 @@ impl Card {
             let (words, times, usual) = (in_lang(line.words, lang), times(own.log[index], lang), usual.log[index]);
             lines.push(say!(
                 lang,
-                "Its log says “{words}” {times} (usually\u{a0}{usual}).",
+                "Its log says “{words}” {times} (usually {usual}).",
                 "日志里“{words}”出现了 {times}（平时 {usual} 次）。"
             ));
         }

@@ -196,11 +196,12 @@ impl Evidence {
         Some(if way == Way::Sent { &exchange.sent } else { &exchange.heard })
     }
 
-    /// `None` if an end does not answer, or too few messages were sent to prove anything.
+    /// `None` if an end does not answer, or too few messages were sent to prove anything. Even one late message is no chance.
     pub fn arrivals(&self, from: Name, to: Name) -> Option<Arrivals> {
         let (sent, arrived) = (self.messages(from, Way::Sent, to)?.count, self.messages(to, Way::Heard, from)?.count);
         let took_ms = self.transits.iter().find(|it| (it.from, it.to) == (from, to))?.took_ms;
-        (sent >= FEW).then_some(Arrivals { sent, arrived, late_ms: (took_ms >= LATE_MS).then_some(took_ms) })
+        let late_ms = (took_ms >= LATE_MS).then_some(took_ms);
+        (sent >= FEW || late_ms.is_some()).then_some(Arrivals { sent, arrived, late_ms })
     }
 
     /// `None` if the run does not decide the topic.

@@ -111,7 +111,7 @@ listed! {
     MAINTENANCE {
         "maintenance", "paxos",
         ("Maintenance night", "维护之夜"),
-        ("During maintenance, most requests are late or unanswered.", "维护期间，请求大多迟到或没有答复。"),
+        ("During maintenance, most answers come late or never.", "维护期间，大多数请求的答复太迟，或根本没有答复。"),
     }
     STUCK_TRANSFERS {
         "stuck-transfers", "shards",

@@ -64,10 +64,10 @@ impl Quiet {
 
     /// `None` for a cause that is never drawn.
     pub fn ending(&self, cause: Cause) -> Option<&'static Ending> {
-        let were_leaders = cause.places().all(|node| self.was_leader(node));
+        let were_leaders = || cause.places().all(|node| self.was_leader(node));
         let endings = self.onset.case.endings.iter();
         let mut of_place = endings.filter(|it| it.fault == cause.fault.id && cause.first.starts_with(it.at));
-        of_place.find(|it| it.of_leaders.is_none_or(|wanted| wanted == were_leaders))
+        of_place.find(|it| it.of_leaders.is_none_or(|wanted| wanted == were_leaders()))
     }
 }
 

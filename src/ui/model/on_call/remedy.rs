@@ -10,7 +10,7 @@ pub struct Remedy {
     label: Words,
     /// What it does. It does not say whether that helps.
     pub note: Words,
-    /// Why it is no cure, in words that are true of every night on which it fails.
+    /// Why it is no cure, in words that are true of every night on which it fails. `None` if it never fails by itself.
     pub flaw: Option<Words>,
     /// Lines of a script. One that would change nothing, such as the crash of a crashed node, is left out.
     acts: &'static [&'static str],
@@ -43,6 +43,10 @@ impl Remedy {
         Self { flaw: Some(flaw), ..self }
     }
 
+    pub fn why_it_failed(&self, lang: Lang) -> &'static str {
+        in_lang(self.flaw.unwrap_or(("An earlier remedy got in its way.", "之前的对策妨碍了它。")), lang)
+    }
+
     fn target(&self, case: &Case, cause: Cause) -> String {
         let is_place = |node| cause.places().any(|place| place == node);
         let node = match self.target {
@@ -72,11 +76,8 @@ pub const RESTART: Remedy = Remedy::new(
     &["crash {0}", "restart {0}"],
 );
 
-pub const SWITCH_OFF: Remedy = Remedy::new(
-    ("Switch {0} off", "关闭 {0}"),
-    ("The others go on without it.", "其他节点在没有它的情况下继续。"),
-    &["crash {0}"],
-);
+pub const SWITCH_OFF: Remedy =
+    Remedy::new(("Switch {0} off", "关闭 {0}"), ("It stays down.", "它会一直停着。"), &["crash {0}"]);
 
 pub const DRAIN: Remedy = Remedy::new(
     ("Take {0} off the balancer's list", "把 {0} 移出均衡器的名单"),
@@ -86,7 +87,7 @@ pub const DRAIN: Remedy = Remedy::new(
 
 pub const REPLACE: Remedy = Remedy::new(
     ("Replace {0}", "更换 {0}"),
-    ("A new machine with an empty disk takes its name.", "一台磁盘为空的新机器顶替它的名字。"),
+    ("A new machine with an empty disk takes its name.", "换上一台磁盘为空的新机器，沿用原来的名字。"),
     &["crash {0}", "wipe {0}"],
 );
 

@@ -21,6 +21,8 @@ pub struct Replay {
     pub run: Run,
     pub cause: Cause,
     pub take: usize,
+    /// Whether it is the rehearsal of a wrong guess, and not the night itself.
+    pub is_guess: bool,
 }
 
 impl Replay {

@@ -92,7 +92,7 @@ impl Topic {
             address: case.hash(),
             title: in_lang(case.title, lang).to_owned(),
             text: in_lang(case.alert(), lang).to_owned(),
-            keywords: keywords("on call, troubleshooting, 值班, 故障排查"),
+            keywords: keywords("on call|troubleshooting|值班|故障排查"),
         });
         let questions = LISTED.iter().map(|question| Self {
             about: about(question.lessons[0]),

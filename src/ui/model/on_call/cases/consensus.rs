@@ -16,7 +16,7 @@ const DEAF_FOLLOWER: Ending = Ending {
     ),
     moral: (
         "Raft survives a dead server better than a deaf one.",
-        "比起只发不收的服务器，Raft 更经得起彻底停掉的服务器。",
+        "对 Raft 来说，只发不收的服务器比彻底停掉的更麻烦。",
     ),
     prevention: (
         "With pre-vote, it would first ask whether the others would vote for it. It would hear no yes, and start no election.",
@@ -64,12 +64,12 @@ const SLOW_MAJORITY: Ending = Ending {
     at: "S",
     of_leaders: None,
     account: (
-        "Every request needs three of the five servers, and only three were running. So each had to wait for {0}, which was slow.",
-        "每个请求都需要五台服务器中的三台，而在运行的只有三台。所以每个请求都得等变慢了的 {0}。",
+        "Every request needs three of the five servers, and only three were running. So each had to wait for {0}, which was slow. It still is, but now the others can do without it.",
+        "每个请求都需要五台服务器中的三台，而在运行的只有三台。所以每个请求都得等变慢了的 {0}。它现在仍然慢，但其他服务器不必再等它。",
     ),
     moral: ("With two of five servers off, there is no margin left.", "五台服务器关掉两台，就没有余量了。"),
     prevention: (
-        "Maintain one server at a time. Then a majority can do without one more.",
+        "Maintain one server at a time. Then one more can fail, and three still remain.",
         "一次只维护一台服务器。这样再少一台，也还凑得出多数。",
     ),
     story: "many-values",
@@ -102,7 +102,7 @@ pub static MAINTENANCE: Case = Case {
         "五台服务器用 Paxos 维护同一份日志。三台服务器接受一个请求后，领导者才答复。S4 和 S5 因维护而关闭。",
     ),
     hint: (
-        "Is a server that is not heard really silent? Ask both ends of the link.",
+        "If nothing arrives from a server, did it really send nothing? Ask both ends.",
         "听不到一台服务器，它就真的没出声吗？问问链路的两端。",
     ),
     endings: &[
@@ -110,8 +110,8 @@ pub static MAINTENANCE: Case = Case {
         Ending {
             fault: "one-way",
             account: (
-                "Every request needs three of the five servers, and only three were running. So it was enough that the messages from {0} to {1} were lost.",
-                "每个请求都需要五台服务器中的三台，而在运行的只有三台。所以只要从 {0} 到 {1} 的消息丢失，就足以出事。",
+                "Every request needs three of the five servers, and only three were running. So losing the messages from {0} to {1} was enough to hold up requests, and left the other follower with nothing to answer. The link is still cut.",
+                "每个请求都需要五台服务器中的三台，而在运行的只有三台。所以只要从 {0} 到 {1} 的消息丢失，请求就会卡住，另一个跟随者也就无话可答。这条链路现在仍然不通。",
             ),
             ..SLOW_MAJORITY
         },
@@ -136,7 +136,14 @@ pub static STUCK_TRANSFERS: Case = Case {
         words: ("I repeat a message to the other group", "我向另一组重发消息"),
     }],
     has_roles: true,
-    remedies: &[SWITCH_OFF.on(Target::Innocent).fails(NOT_THE_CULPRIT), RESTART_BESIDE_CUT, SWITCH_OFF],
+    remedies: &[
+        SWITCH_OFF.on(Target::Innocent).fails(NOT_THE_CULPRIT),
+        RESTART.fails((
+            "It helps only if another server then becomes leader.",
+            "只有随后换了别的服务器当领导者，重启才有用。",
+        )),
+        SWITCH_OFF,
+    ],
     looks_max: 4,
     system: (
         "Group A keeps some accounts, and group B the others. Each group has three servers, and elects a leader. For a transfer between the groups, the two leaders must agree.",
@@ -148,8 +155,8 @@ pub static STUCK_TRANSFERS: Case = Case {
         at: "",
         of_leaders: Some(true),
         account: (
-            "{0} and {1} led their groups, and the messages from {0} to {1} were lost. Each group still heard its own leader, so neither elected a new one.",
-            "{0} 和 {1} 是各自组的领导者，而从 {0} 到 {1} 的消息全都丢了。每组仍能听到自己的领导者，所以哪一组也没有另选。",
+            "{0} and {1} led their groups, and the messages from {0} to {1} were lost. Each group still heard its own leader, so neither elected a new one. The link is still cut, but the new leader does not need it.",
+            "{0} 和 {1} 是各自组的领导者，而从 {0} 到 {1} 的消息全都丢了。每组仍能听到自己的领导者，所以哪一组也没有另选。链路仍然不通，只是新的领导者用不到它。",
         ),
         moral: ("Every group can be healthy while the whole is stuck.", "每一组都正常，整体却可能卡住。"),
         prevention: (

@@ -21,7 +21,7 @@ const LOST_REQUESTS: Ending = Ending {
     moral: ("A client cannot tell a lost request from a lost reply.", "客户端分不清丢的是请求还是答复。"),
     prevention: (
         "So each payment carries a unique number, its key. The service charges it only once, however often it is sent.",
-        "所以每笔付款都带着一个唯一的编号，叫作键。无论重发多少次，服务都只扣一次款。",
+        "所以每笔付款都带着一个唯一的编号，叫作幂等键。无论重发多少次，服务都只扣一次款。",
     ),
     story: "lost",
 };
@@ -67,7 +67,7 @@ pub static FAILED_PAYMENTS: Case = Case {
 const REPLACE_MODULE: Remedy = Remedy::new(
     ("Replace {0}", "更换 {0}"),
     ("A module that computes correctly takes its place.", "换上一个计算正确的模块。"),
-    &["lie {0} 0"],
+    &["lie {0} 0", "restart {0}"],
 );
 
 pub static WRONG_RESULTS: Case = Case {
@@ -95,8 +95,8 @@ pub static WRONG_RESULTS: Case = Case {
         at: "M",
         of_leaders: None,
         account: (
-            "{0} and {1} gave the same wrong answer, and so outvoted the only module that was right.",
-            "{0} 和 {1} 给出了同一个错误答案，压倒了唯一正确的那个模块。",
+            "{0} and {1} gave the same wrong answer, and so outvoted the only module that was right. {1} is still wrong, but is now outvoted itself.",
+            "{0} 和 {1} 给出了同一个错误答案，压倒了唯一正确的那个模块。{1} 仍然是错的，但现在成了少数。",
         ),
         moral: ("Voting helps only while most modules are right.", "只有多数模块正确时，表决才有用。"),
         prevention: (
@@ -286,10 +286,7 @@ pub static FAILED_JOBS: Case = Case {
         "Three workers take turns to update the storage, S. For each job, a worker gets a lock from K. The lock is a lease: it ends after one second, unless the worker renews it.",
         "三个工作节点轮流更新存储 S。每做一个作业，工作节点都先向 K 要锁。这把锁是一份租约：除非工作节点续约，否则一秒后就结束。",
     ),
-    hint: (
-        "Do the leases of all the workers end early, or those of one?",
-        "是所有工作节点的租约都提前结束，还是只有一个？",
-    ),
+    hint: ("Do all the workers lose their leases, or only one?", "是所有工作节点都丢了租约，还是只有一个？"),
     endings: &[
         EARLY_EXPIRY,
         Ending {

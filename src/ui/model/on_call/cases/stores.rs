@@ -12,7 +12,7 @@ const ROUTER_LINKS: &str = "R1-S1 R1-S2 R1-S3 R1-S4";
 
 const LEAVE: Remedy = Remedy::new(
     ("Remove {0} from the store", "把 {0} 移出存储"),
-    ("Its keys are to move to the other servers.", "它的键要搬到其他服务器上。"),
+    ("The router tries to move its keys to the other servers.", "路由器会设法把它的键搬到其他服务器上。"),
     &["request R1 leave {0}"],
 );
 
@@ -37,8 +37,8 @@ pub static HANGING_READS: Case = Case {
     remedies: &[
         REPLACE.fails(("The only copy of its keys was on the old disk.", "它那些键的唯一副本在旧磁盘上。")),
         LEAVE.fails((
-            "Its keys cannot move while the only server that has them is down.",
-            "唯一存有这些键的服务器停着，键就搬不走。",
+            "No running server has its keys, so they cannot move.",
+            "运行中的服务器都没有这些键，所以搬不走。",
         )),
         RESTART,
     ],
@@ -153,7 +153,7 @@ pub static MISSING_VALUE: Case = Case {
         "三台服务器各存着同一个值 x 的一份副本。客户端 C1 刚把它从 5 改成了 7。它轮流向各台服务器读取，服务器按自己的副本答复。",
     ),
     hint: (
-        "What would a server have that only missed the last write?",
+        "If a server had only missed the last write, which value would it hold?",
         "如果一台服务器只是错过了最后一次写入，它存的会是什么？",
     ),
     endings: &[Ending {

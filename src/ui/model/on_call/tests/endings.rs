@@ -1,9 +1,13 @@
 //! What an alert or an ending says is true of every night that has it.
 
+use super::rules::curing_remedies;
 use super::{all_cases, case, quiet};
 use crate::i18n::Lang;
 use crate::lessons::stories;
+use crate::scene::SceneNode;
 use crate::session::RunReader;
+use crate::sim::Micros;
+use crate::ui::model::on_call::evidence::Way;
 use crate::ui::model::on_call::night::{Draw, Night};
 use crate::ui::model::on_call::users::{self, Users};
 use crate::ui::model::on_call::{Case, Name};
@@ -109,6 +113,12 @@ fn the_accounts_of_slow_servers_clocks_and_leaders_are_true() {
             assert_eq!(notes(&night, worker, "lost", "") > 0, ["K", worker].contains(&culprit), "{culprit} {worker}");
         }
     }
+    for night in nights(case("maintenance")).filter(|night| night.draw.cause.second.is_some()) {
+        let (evidence, leader) = (night.evidence(), night.draw.cause.second.unwrap());
+        let other = night.run.case.suspects().find(|it| night.draw.cause.places().all(|place| place != *it)).unwrap();
+        assert!(night.quiet.was_leader(leader));
+        assert_eq!(evidence.messages(other, Way::Sent, leader).unwrap().count, 0);
+    }
     for night in nights(case("stuck-transfers")) {
         assert_eq!(notes(&night, "", "stands", ""), 0);
     }
@@ -125,6 +135,20 @@ fn an_alert_that_names_a_share_is_true_of_every_night() {
     ] {
         for users in nights(case(id)).map(|night| night.evidence().users) {
             assert!(served_percent.contains(&(100 * users.good_count() / users.usual_count())), "{id} {users:?}");
+        }
+    }
+}
+
+#[test]
+fn stuck_transfers_go_on_only_under_a_new_leader() {
+    for night in nights(case("stuck-transfers")) {
+        for remedy in curing_remedies(&night, &[night.draw.cause]) {
+            let (case, cause, mut run) = (night.run.case, night.draw.cause, night.run.fork());
+            run.act(&case.remedies[remedy].acts(case, cause));
+            run.play_until(case.alert_ms() + 8 * case.bar_ms);
+            let scene = run.session.scene(Micros::ZERO, Lang::En);
+            let is_new = |node: &&SceneNode| cause.places().all(|place| place != node.name);
+            assert!(scene.nodes.iter().filter(is_new).any(|node| node.glance.crowned), "{}", cause.id());
         }
     }
 }

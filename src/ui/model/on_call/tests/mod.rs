@@ -106,6 +106,20 @@ fn where_nothing_tells_causes_apart_a_remedy_must_cure_them_all() {
 }
 
 #[test]
+fn a_remedy_acts_on_what_the_earlier_ones_left() {
+    let mut shift = begin_with("hanging-reads", "crashed.S2");
+    press(&mut shift, "R1,crashed.S2,remedy-1,remedy-3");
+    assert!(shift.score().is_none(), "the only copy is gone");
+    assert_eq!(shift.case().remedies[2].why_it_failed(Lang::En), "An earlier remedy got in its way.");
+    press(&mut shift, "undo,remedy-3");
+    assert_eq!(shift.score().unwrap().ticks(), [true, true, false]);
+
+    let mut shift = begin_with("wrong-results", "two-wrong.M1.M2");
+    press(&mut shift, "V,two-wrong.M1.M2,remedy-3,remedy-2");
+    assert!(shift.score().is_some(), "a module that was switched off can be replaced");
+}
+
+#[test]
 fn the_address_restores_a_shift_with_its_mistakes() {
     let mut shift = begin_with("no-answers", "deaf.S2");
     // Some of these presses do not fit their moment.

@@ -112,23 +112,27 @@ impl Component for Controller {
     }
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
-        let mut has_changed = true;
         match msg {
             Msg::Opened(shift) => {
                 self.is_restoring = shift.is_busy();
                 self.shift = Some(shift);
             }
-            Msg::Work => has_changed = self.work(ctx),
+            Msg::Work if self.shift.as_ref().is_some_and(|shift| !shift.inquiry.judge.is_ready()) => {
+                // Browsers delay a nested timer by 4 ms, so the next turn is asked for first.
+                self.timer = Some(work_after(0, ctx));
+                return self.rehearse();
+            }
+            Msg::Work => self.work(ctx),
             Msg::Revealed(replay, link) => (self.replay, self.link) = (Some(replay), link),
             Msg::Command(command) => self.carry_out(command, ctx.props().case),
         }
-        let Some(shift) = &self.shift else { return has_changed };
-        if has_changed && !shift.is_busy() {
+        let Some(shift) = &self.shift else { return true };
+        if !shift.is_busy() {
             site_url::replace(&address::hash(shift.case(), self.night, shift.presses()));
         }
-        let (delay_ms, scope) = (if self.shows_bars_one_by_one() { BAR_REAL_MS } else { 0 }, ctx.link().clone());
-        self.timer = shift.has_work().then(|| Timeout::new(delay_ms, move || scope.send_message(Msg::Work)));
-        has_changed
+        let delay_ms = if self.shows_bars_one_by_one() { BAR_REAL_MS } else { 0 };
+        self.timer = shift.has_work().then(|| work_after(delay_ms, ctx));
+        true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
@@ -140,6 +144,11 @@ impl Component for Controller {
             come_to(selector);
         }
     }
+}
+
+fn work_after(delay_ms: u32, ctx: &Context<Controller>) -> Timeout {
+    let scope = ctx.link().clone();
+    Timeout::new(delay_ms, move || scope.send_message(Msg::Work))
 }
 
 /// Each stretch of a run gets a browser task of its own.
@@ -168,28 +177,35 @@ impl Controller {
         !self.is_restoring && self.shift.as_ref().is_some_and(|shift| shift.is_testing_remedy()) && !reduced_motion()
     }
 
-    /// Returns whether the page has changed.
-    fn work(&mut self, ctx: &Context<Self>) -> bool {
+    /// Returns whether the judge has become ready.
+    fn rehearse(&mut self) -> bool {
         let Some(shift) = &mut self.shift else { return false };
-        if !shift.inquiry.judge.is_ready() {
-            let slice = Slice::of(SLICE_MS);
-            while !shift.inquiry.judge.is_ready() && !slice.is_over() {
-                shift.work();
-            }
-            return shift.inquiry.judge.is_ready();
+        let slice = Slice::of(SLICE_MS);
+        while !shift.inquiry.judge.is_ready() && !slice.is_over() {
+            shift.work();
         }
+        shift.inquiry.judge.is_ready()
+    }
+
+    /// Carries out the next press, or plays the next bar after a remedy.
+    fn work(&mut self, ctx: &Context<Self>) {
+        let Some(shift) = self.shift.as_mut().filter(|shift| shift.is_busy()) else { return };
         let is_remedy = shift.recovery.is_some();
         shift.work();
         if let Some(score) = shift.score() {
             let Night { run, draw, .. } = &shift.night;
-            ctx.link().send_future(reveal(Replay { run: run.fork(), cause: draw.cause, take: draw.take() }));
+            ctx.link().send_future(reveal(Replay {
+                run: run.fork(),
+                cause: draw.cause,
+                take: draw.take(),
+                is_guess: false,
+            }));
             self.is_unstored = !self.is_restoring && !record(&shift.case().listed.challenge_id(), score.ticks_missed());
         }
         if !self.is_restoring && (!is_remedy || shift.score().is_some()) {
             self.focus = Some(HEADING);
         }
         self.is_restoring &= shift.is_busy();
-        true
     }
 
     fn carry_out(&mut self, command: Command, case: &Case) {
@@ -220,7 +236,7 @@ impl Controller {
             }
             Command::Watch(cause) => {
                 let run = shift.night.quiet.onset.fork().with(cause, 0);
-                self.replay = Some(Rc::new(Replay { run, cause, take: 0 }));
+                self.replay = Some(Rc::new(Replay { run, cause, take: 0, is_guess: true }));
             }
         }
     }

@@ -77,7 +77,7 @@ impl Controller {
         let goal = match inquiry.asked.len() {
             0 => say!(
                 lang,
-                "Find the cause. Press a node to ask what it saw. Aim to ask at most {aim}.",
+                "Find the cause. Press a node to ask what it saw. Try to ask no more than {aim}.",
                 "找出原因。点击节点，问它看到了什么。争取最多问 {aim} 个。"
             ),
             count => say!(
@@ -86,10 +86,12 @@ impl Controller {
                 "找出原因。已问 {count} 个节点，争取不超过 {aim} 个。"
             ),
         };
+        let question = in_lang(inquiry.case.hint, lang);
         let hint = self.hint.map(|hint| match hint {
-            Hint::Question => in_lang(inquiry.case.hint, lang).to_owned(),
-            Hint::Advice if inquiry.judge.is_ready() => advice(inquiry, lang),
-            Hint::Advice => "…".to_owned(),
+            Hint::Advice if inquiry.judge.is_ready() => {
+                say!(lang, "{question} {}", "{question}{}", advice(inquiry, lang))
+            }
+            _ => question.to_owned(),
         });
         let label = if self.next_hint == Hint::Question {
             lang.pick("Hint", "提示")
@@ -182,7 +184,7 @@ fn alert(case: &Case, lang: Lang) -> Html {
             <p class="night__alert"><b>{ lang.pick("3 a.m. Your phone rings. ", "凌晨 3 点，电话响了。") }</b>{ in_lang(case.listed.alert(), lang) }</p>
             <p>{ in_lang(case.system, lang) }</p>
             <p>
-                { say!(lang, "One thing has gone wrong: {faults}.", "只有一处出了问题：{faults}。") }
+                { say!(lang, "One thing has gone wrong: {faults}.", "今晚只有一个故障：{faults}。") }
                 if case.has_roles { { lang.pick(" The roles on the map are from before that.", "图上的角色是出问题之前的。") } }
             </p>
             <p class="challenge__score">{ say!(lang, "Each bar is {span}. It is all green if users are served as usual.", "每根柱子代表 {span}；全绿表示用户和平时一样得到答复。") }</p>
@@ -197,6 +199,7 @@ fn card(shift: &Shift, node: Name, lang: Lang) -> (Html, String) {
         let text = lang.pick("You cannot reach it. That is evidence too.", "你联系不上它。这本身也是线索。");
         return (html! { <>{ heading(&title) }<p>{ text }</p></> }, title);
     };
+    let has_looks_left = shift.inquiry.asked.len() < shift.case().looks_max;
     let counted = counted_ms(shift.case());
     let span = seconds(counted.end - counted.start);
     let title = say!(lang, "What {node} saw in {span}", "{node} 在 {span} 里看到的");
@@ -230,7 +233,7 @@ fn card(shift: &Shift, node: Name, lang: Lang) -> (Html, String) {
                 <tbody>{ for card.rows.iter().map(row) }</tbody>
             </table>
             if let Some(idle) = &card.idle { <p class="challenge__score">{ idle }</p> }
-            if card.rows.iter().any(|row| !shift.inquiry.asked.contains(&row.peer)) {
+            if has_looks_left && card.rows.iter().any(|row| !shift.inquiry.asked.contains(&row.peer)) {
                 <p class="challenge__score">{ lang.pick("Ask the other end too, and you learn what arrived, and how fast.", "再问问另一端，就能知道到达了多少、用了多久。") }</p>
             }
         </>

@@ -26,8 +26,8 @@ fn result(applied: &Applied, recovery: &Recovery, lang: Lang) -> String {
     let count = recovery.branches.len();
     match applied.cured.as_ref().map(Vec::len) {
         None => say!(lang, "Waiting…", "等待中…"),
-        Some(0) => say!(lang, "No cure", "没治好"),
-        Some(cured) => say!(lang, "Cures {cured} of {count}", "{count} 种中治好 {cured} 种"),
+        Some(0) => say!(lang, "No cure", "没有奏效"),
+        Some(cured) => say!(lang, "Cures {cured} of {count}", "对 {cured}/{count} 种有效"),
     }
 }
 
@@ -37,12 +37,13 @@ impl Controller {
         let reply = Reply::proved(&causes, &shift.inquiry, lang);
         let card = |(index, remedy): (usize, &Remedy)| {
             let applied = recovery.applied.iter().find(|it| it.remedy == index);
-            let flaw = remedy.flaw.filter(|_| applied.is_some_and(|it| it.cured.is_some()));
+            let has_failed = applied.is_some_and(|it| it.cured.is_some());
+            let remark = if has_failed { remedy.why_it_failed(lang) } else { in_lang(remedy.note, lang) };
             let face = html! {
                 <>
                     <b>{ remedy.label(case, causes[0], lang) }</b>{ " " }
-                    if let Some(applied) = applied { <small data-failed={applied.cured.is_some().then_some("")}>{ result(applied, recovery, lang) }{ " " }</small> }
-                    <span>{ in_lang(flaw.unwrap_or(remedy.note), lang) }</span>
+                    if let Some(applied) = applied { <small data-failed={has_failed.then_some("")}>{ result(applied, recovery, lang) }{ " " }</small> }
+                    <span>{ remark }</span>
                 </>
             };
             command_button(
@@ -54,10 +55,15 @@ impl Controller {
             )
         };
         let failed = recovery.applied.last().filter(|it| it.cured.is_some());
-        let question = if failed.is_some() {
+        let question = if failed.is_some() && recovery.applied.len() == case.remedies.len() {
+            lang.pick(
+                "No remedy is left. Take yours back, and try another order.",
+                "没有别的对策了。请先撤回，再换个顺序试试。",
+            )
+        } else if failed.is_some() {
             lang.pick(
                 "Try another remedy. What you did stays in effect, unless you take it back.",
-                "再试一个对策。已经做过的仍然有效，除非你把它撤回。",
+                "再试一个对策。之前的操作会保留，除非你撤回。",
             )
         } else {
             lang.pick("How do you get the users their answers again?", "怎样让用户重新得到答复？")
@@ -77,7 +83,7 @@ impl Controller {
             failed.map(|_| Command::Press(Press::Undo)),
             ctx,
         );
-        let flaw = failed.and_then(|it| case.remedies[it.remedy].flaw).map_or("", |flaw| in_lang(flaw, lang));
+        let flaw = failed.map_or("", |it| case.remedies[it.remedy].why_it_failed(lang));
         let outcome = |it| say!(lang, "{}. {flaw}", "{}。{flaw}", result(it, recovery, lang));
         let spoken = recovery.applied.last().map_or_else(|| reply.spoken(lang), outcome);
         Screen { name: "remedies", text, buttons: button_row(Html::default(), undo), spoken }
@@ -136,7 +142,7 @@ fn ticks(score: &Score, recovery: &Recovery, lang: Lang) -> Html {
             say!(
                 lang,
                 "Your first remedy did not cure every cause that fitted.",
-                "你的第一个对策没能治好每一种符合的原因。"
+                "你的第一个对策并非对每种可能的原因都有效。"
             )
         } else if has_failed_remedy {
             say!(lang, "Your first remedy did not work.", "你的第一个对策没有奏效。")
@@ -146,9 +152,9 @@ fn ticks(score: &Score, recovery: &Recovery, lang: Lang) -> Html {
     ];
     let line = |(is_won, words): (bool, String)| {
         let (sign, label) = if is_won {
-            ("✓", lang.pick("won:", "得到："))
+            ("✓", lang.pick("won:", "已达成："))
         } else {
-            ("○", lang.pick("missed:", "未得到："))
+            ("○", lang.pick("missed:", "未达成："))
         };
         html! { <li data-won={is_won.then_some("")}><b role="img" aria-label={label}>{ sign }</b>{ words }</li> }
     };

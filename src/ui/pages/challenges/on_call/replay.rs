@@ -97,13 +97,18 @@ impl Component for ReplayStage {
         let (lang, now) = (*lang, self.shown(replay).status().now);
         let names = PlainNames::of(&replay.run.session, &replay.picture(), lang);
         let (at, fault) = (seconds(now.as_ms()), names.apply(&replay.cause.statement(lang)));
+        let title = if replay.is_guess {
+            say!(lang, "If your guess were right, {at}", "假如你猜对了，{at}")
+        } else {
+            say!(lang, "Replay without a remedy, {at}", "重放（未采取对策），{at}")
+        };
         let has_begun = now >= replay.fault_at();
-        let state = if has_begun { fault } else { say!(lang, "All is still well", "还一切正常") };
+        let state = if has_begun { fault } else { say!(lang, "All is still well", "目前一切正常") };
         let label = if self.is_playing { lang.pick("Pause", "暂停") } else { lang.pick("Play", "播放") };
         html! {
             <>
                 <p class="night__replay" data-role="replay" data-playing={self.is_playing.to_string()}>
-                    <span>{ say!(lang, "Replay without a remedy, {at}", "未施对策的重放，{at}") }</span>
+                    <span>{ title }</span>
                     <b data-alert={has_begun.then_some("")}>{ state }</b>
                     { button("play", "btn btn--link", label.into(), Some(ctx.link().callback(|_| Msg::PlayOrPause))) }
                 </p>

@@ -17,7 +17,7 @@ pub fn users(shift: &Shift, lang: Lang) -> Html {
             Some(cause) => (say!(lang, "{} of {usual} answers", "{}/{usual} 个答复", users.good_count()), cause),
             None => (
                 users.figure(lang),
-                say!(lang, "in {window}; {usual} without a fault", "最近 {window}；无故障时 {usual} 个"),
+                say!(lang, "in the last {window}; {usual} expected", "最近 {window}；应有 {usual} 个"),
             ),
         };
         html! {
