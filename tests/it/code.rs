@@ -120,3 +120,11 @@ fn documentation_names_its_papers() {
     check("a section of 3 figures, on this paper", &[]);
     assert_eq!(Papers::of("//! x\n").cites("section 5.2"), [], "nobody said of which paper");
 }
+
+#[test]
+#[should_panic(expected = "two lines: ")]
+fn a_handler_with_two_lines_about_editions_is_caught() {
+    let function = |body| format!("<details class=\"code__fn\">{body}</details>");
+    testkit::suites::code::assert_editions_keep_out("one line", &function("let a = old::A;\nlet b = 1;"));
+    testkit::suites::code::assert_editions_keep_out("two lines", &function("let a = old::A;\nlet b = old::B;"));
+}

@@ -48,7 +48,7 @@ fn assert_rules_use_its_names(entry: &Tested, source: &str) {
 }
 
 /// Asserts that the tab shows today's algorithm: no function has two lines about editions, and each old fault is named.
-fn assert_editions_keep_out(id: &str, html: &str) {
+pub fn assert_editions_keep_out(id: &str, html: &str) {
     for function in html.split("<details class=\"code__fn\"").skip(1) {
         let text = super::teaching::plain(function.split("</details>").next().unwrap_or_default());
         let lines = text.lines().filter(|line| line.contains("edition") || line.contains("old::"));
