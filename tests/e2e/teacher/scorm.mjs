@@ -101,7 +101,7 @@ function checkManifest(files) {
   assert.match(manifest, /<schemaversion>1\.2<.*<title>Week &lt;3&gt;<.*adlcp:scormtype="sco" href="launch\.html"/s);
   const listed = [...manifest.matchAll(/<file href="(.*?)"/g)].map(([, name]) => name);
   assert.deepEqual([...listed, 'imsmanifest.xml'].sort(), Object.keys(files).sort());
-  assert.deepEqual(listed.filter((name) => /paxos|offline|challenges|class|home/.test(name)), []);
+  assert.deepEqual(listed.filter((name) => /paxos|offline|challenges|on-call|class|home/.test(name)), []);
 }
 
 /** A playground opens by its address, and earns no score. */

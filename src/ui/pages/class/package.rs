@@ -155,7 +155,7 @@ fn is_needed(file: &str, syllabus: &Syllabus, story_lessons: &[&str]) -> bool {
         _ if !["", "text", "code", "inline"].contains(&folder) => false,
         Some(lesson) => story_lessons.contains(&lesson) || syllabus.course.lessons.iter().any(|it| it.lesson == lesson),
         None if stem == "story" => !story_lessons.is_empty(),
-        None => !["challenges", "class", "home", "search", "topics", "what-if", "workshop"].contains(&stem),
+        None => !["challenges", "class", "home", "on-call", "search", "topics", "what-if", "workshop"].contains(&stem),
     }
 }
 
